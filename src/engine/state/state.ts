@@ -1,7 +1,7 @@
 /**
- * The mutable state of hosts and instances during a replication, in flat arrays: their lifecycle phases,
- * their placement and the capacity in use. Only this module moves instances between hosts, so a host's
- * committed capacity always equals the sum over its instances and stopped VMs, as invariants.ts checks.
+ * The mutable state of hosts and instances during a replication, in flat arrays: their lifecycle phases
+ * and their placement. Only this module moves instances between hosts, so a host's committed capacity
+ * always equals the sum over its instances and stopped VMs, as invariants.ts checks.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -9,55 +9,27 @@ import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import { SortedListSet } from "../../kernel/short-lists.ts";
 import { StackSet } from "../../kernel/stack-set.ts";
-import { capacityHeldByStoppedVms, type StoppedVm } from "../../model/hosts.ts";
 import {
   type GroupRecoverySettings,
   groupSettingsForReplica,
   type InstanceGroup,
-  placementCpuOf,
   restarterAfterHostFailure,
 } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { datastoreUnder, hostWithArrayUnder, usesNearestArray } from "../../model/structure/disk-arrays.ts";
 import { AffinityGroupTracker } from "./affinity.ts";
-import { EXCLUDED_HOST_CAPACITY } from "./capacity-index.ts";
-import { FreeCapacityIndexes } from "./free-capacity.ts";
-import { type HostOrderKey, HostTieBreakOrder } from "./host-ranks.ts";
-import { HostState } from "./host-state.ts";
+import { HostCapacity } from "./host-capacity.ts";
 import { NumaNodes, needsNuma } from "./numa.ts";
 import { HOST_ABSENT, HOST_UP, INSTANCE_STARTING } from "./phases.ts";
-import { PlacementRuleTracker } from "./rules.ts";
 import { ClusterTotals } from "./totals.ts";
 
-export class ClusterState extends HostState {
+export class ClusterState extends HostCapacity {
   /**
    * A one-element array with the number of working backup systems, which are modeled as failure domains. The
    * value is always 1 if the model has no backup system.
    */
   readonly backups: Int32Array;
-  /**
-   * 1 for each host whose cluster has no instances and no maintenance, so that most of the handling of the
-   * host's failures can be skipped. These flags never change.
-   */
-  readonly isBare: Uint8Array;
 
-  /**
-   * The cores reserved on each host, including those of incoming migrations and stopped VMs. `reservedMemory`
-   * is the equivalent in bytes. `allocatedCpu` and `allocatedMemory` include incoming migrations, but not
-   * stopped VMs.
-   */
-  readonly reservedCpu: Float64Array;
-  readonly reservedMemory: Float64Array;
-  /** The cores that stopped VMs occupy on each host. `heldMemory` has their bytes. */
-  readonly heldCpu: Float64Array;
-  readonly heldMemory: Float64Array;
-  /** The configured vCPUs of all instances on each host. `allocatedMemory` holds their configured bytes. */
-  readonly allocatedCpu: Float64Array;
-  readonly allocatedMemory: Float64Array;
-  /** The total cores of the instances on each host, as the cluster's placement policy counts them. */
-  private readonly placedCpu: Float64Array;
-  /** The cores of one instance of each group, as the cluster's placement policy counts them. */
-  private readonly placedCpuOfGroup: Float64Array;
   /**
    * The reservations on each NUMA node, or undefined if the model has no NUMA-bound instances or huge pages.
    */
@@ -116,8 +88,6 @@ export class ClusterState extends HostState {
   readonly firstOn: Int32Array;
   readonly nextOn: Int32Array;
   private readonly previousOn: Int32Array;
-  /** The number of instances on each host, excluding incoming migrations. */
-  readonly countOn: Int32Array;
   /** For each host, the instances that are migrating to it. */
   readonly arriving: SortedListSet;
   /** For each host, the number of instances that are migrating away from it. */
@@ -136,11 +106,7 @@ export class ClusterState extends HostState {
   /** A callback that runs whenever the state or the instances of a host in the given cluster change. */
   clusterChanged = (_cluster: number): void => {};
 
-  readonly freeCapacity: FreeCapacityIndexes;
-  /** The order in which hosts win ties in this replication. */
-  readonly ranks: HostTieBreakOrder;
   readonly totals: ClusterTotals;
-  readonly rules: PlacementRuleTracker;
   /** Tracks the affinity group of each instance. It is undefined if the model has no affinity groups. */
   readonly affinity: AffinityGroupTracker | undefined;
   /** A callback that runs whenever an instance gets a host. */
@@ -150,8 +116,6 @@ export class ClusterState extends HostState {
   private readonly positionOfHost: Int32Array;
   /** The undo log of the phase and the placement of each instance. */
   private readonly instanceJournal: UndoJournal;
-  /** The undo log of the instances and the committed capacity on each host. */
-  private readonly hostJournal: UndoJournal;
   /** The undo log of the arrays from `volumeDown` to `available`, which mechanisms write directly. */
   readonly conditionJournal: UndoJournal;
 
@@ -160,29 +124,7 @@ export class ClusterState extends HostState {
     const { arrays } = engine;
     const hosts = model.hosts.length;
     const instances = model.instances.length;
-    const workedOn = new Set([
-      ...model.script.flatMap(({ maintenance }) => maintenance),
-      ...model.changes.flatMap(({ stages }) =>
-        stages.flatMap(({ kind, subjects }) => (kind === "host" ? subjects : [])),
-      ),
-    ]);
-    const isBare = model.clusters.map(
-      ({ hosts: members, instances: guests }) =>
-        guests.length === 0 && !members.some((host) => workedOn.has(host)),
-    );
     this.backups = arrays.int32(1).fill(model.domains.some(({ level }) => level === "backup") ? 0 : 1);
-    this.isBare = Uint8Array.from(model.hosts, ({ cluster }) => (isBare[cluster] ? 1 : 0));
-    this.hostJournal = arrays.journal(hosts);
-    this.reservedCpu = this.hostJournal.float64();
-    this.reservedMemory = this.hostJournal.float64();
-    this.heldCpu = this.hostJournal.float64();
-    this.heldMemory = this.hostJournal.float64();
-    this.allocatedCpu = this.hostJournal.float64();
-    this.placedCpu = this.hostJournal.float64();
-    this.placedCpuOfGroup = Float64Array.from(model.groups, (group) =>
-      placementCpuOf(group, model.clusters[group.cluster].placement),
-    );
-    this.allocatedMemory = this.hostJournal.float64();
     this.numa = needsNuma(model) ? new NumaNodes(model, arrays, this.reservedMemory) : undefined;
     this.instanceJournal = arrays.journal(instances);
     this.phase = this.instanceJournal.uint8();
@@ -203,24 +145,16 @@ export class ClusterState extends HostState {
     this.firstOn = this.hostJournal.int32().fill(NONE);
     this.nextOn = this.instanceJournal.int32().fill(NONE);
     this.previousOn = this.instanceJournal.int32().fill(NONE);
-    this.countOn = this.hostJournal.int32();
     this.arriving = new SortedListSet(arrays, hosts, instances);
     this.departing = this.hostJournal.int32();
     this.version = arrays.float64(model.clusters.length);
     this.changedHosts = new StackSet(arrays, model.clusters.length, hosts);
-    this.rules = new PlacementRuleTracker(
-      model,
-      arrays,
-      (instance) => this.draining[this.hostOf[instance]] > 0,
-    );
     this.affinity = model.affinityGroups?.length
       ? new AffinityGroupTracker(model.affinityGroups, instances, arrays)
       : undefined;
     this.groups = model.instances.map(({ group, variant }) =>
       groupSettingsForReplica(model.groups[group], variant),
     );
-    this.freeCapacity = new FreeCapacityIndexes(model, arrays, this.rules);
-    this.ranks = new HostTieBreakOrder(model, arrays);
     this.positionOfHost = new Int32Array(hosts);
     for (const cluster of model.clusters) {
       cluster.hosts.forEach((host, position) => {
@@ -229,9 +163,6 @@ export class ClusterState extends HostState {
     }
     this.totals = new ClusterTotals(model, arrays);
     for (let host = 0; host < hosts; host++) {
-      const held = capacityHeldByStoppedVms(model.hosts[host]);
-      this.reservedCpu[host] = this.heldCpu[host] = held.cpu;
-      this.reservedMemory[host] = this.heldMemory[host] = held.memory;
       if (model.hosts[host].joins !== undefined) this.hostPhase[host] = HOST_ABSENT;
       else this.hostJoined(host);
       this.hostChanged(host);
@@ -377,24 +308,6 @@ export class ClusterState extends HostState {
     this.instanceChanged(instance);
   }
 
-  moveStoppedVm({ reservedCpu, reservedMemory }: StoppedVm, source: number, target: number): void {
-    this.hold(
-      source,
-      -Math.min(reservedCpu, this.heldCpu[source]),
-      -Math.min(reservedMemory, this.heldMemory[source]),
-    );
-    this.hold(target, reservedCpu, reservedMemory);
-  }
-
-  private hold(host: number, cpu: number, memory: number): void {
-    this.hostJournal.changing(host);
-    this.heldCpu[host] += cpu;
-    this.heldMemory[host] += memory;
-    this.reservedCpu[host] += cpu;
-    this.reservedMemory[host] += memory;
-    this.updateCapacity(host);
-  }
-
   /** Makes `instance` the first in the list of its host, so that it is the first to migrate or restart. */
   moveToFront(instance: number): void {
     const host = this.hostOf[instance];
@@ -405,30 +318,6 @@ export class ClusterState extends HostState {
   /** Returns the index of `host` in the `hosts` list of its cluster. */
   positionOf(host: number): number {
     return this.positionOfHost[host];
-  }
-
-  /**
-   * Returns the unallocated fraction of the scarcer of a host's CPU and memory, as placement counts them.
-   * It is 1 for an empty host, 0 for a full one, and negative under overcommitment.
-   */
-  freeShare(host: number): number {
-    const { cores, memory } = this.model.hosts[host];
-    return 1 - Math.max(this.placedCpu[host] / cores, this.allocatedMemory[host] / memory);
-  }
-
-  /** Returns the `freeShare` of `host` plus a tiny random amount that breaks ties between hosts. */
-  placementScore(host: number): number {
-    return this.freeShare(host) + this.ranks.tieBreak(host, this.countOn[host]);
-  }
-
-  /**
-   * Sets the tie-breaking order of the hosts from the key `draw`, and updates their scores in the capacity
-   * indexes.
-   */
-  rankHosts(draw: HostOrderKey): void {
-    this.ranks.use(draw);
-    if (this.hostOf.length === 0) return;
-    for (let host = 0; host < this.isBare.length; host++) if (this.isBare[host] === 0) this.index(host);
   }
 
   /**
@@ -473,37 +362,10 @@ export class ClusterState extends HostState {
     this.version[cluster] = ++this.lastVersion;
   }
 
-  private notifyChange(cluster: number, host: number): void {
+  protected override notifyChange(cluster: number, host: number): void {
     this.renewVersion(cluster);
     this.changedHosts.push(cluster, host);
     this.clusterChanged(cluster);
-  }
-
-  private updateCapacity(host: number): void {
-    this.notifyChange(this.model.hosts[host].cluster, host);
-    this.index(host);
-  }
-
-  /**
-   * Writes the current free capacity of `host` to the capacity indexes, or excludes the host from searches if
-   * it accepts no new instances.
-   */
-  private index(host: number): void {
-    const { cores, memory } = this.model.hosts[host];
-    if (!this.isOpen(host))
-      this.freeCapacity.indexes.update(
-        host,
-        EXCLUDED_HOST_CAPACITY,
-        EXCLUDED_HOST_CAPACITY,
-        EXCLUDED_HOST_CAPACITY,
-      );
-    else
-      this.freeCapacity.indexes.update(
-        host,
-        cores - this.reservedCpu[host],
-        memory - this.reservedMemory[host],
-        this.placementScore(host),
-      );
   }
 
   /** Adds `instance` to the linked list of `host`, without reserving capacity. */
@@ -560,16 +422,5 @@ export class ClusterState extends HostState {
     this.departing[this.hostOf[instance]]--;
     this.instanceJournal.changing(instance);
     this.targetOf[instance] = NONE;
-  }
-
-  private commit(instance: number, host: number, sign: 1 | -1): void {
-    const group = this.groupOf(instance);
-    this.hostJournal.changing(host);
-    this.reservedCpu[host] += sign * group.reservedCpu;
-    this.reservedMemory[host] += sign * group.reservedMemory;
-    this.allocatedCpu[host] += sign * group.cpu;
-    this.placedCpu[host] += sign * this.placedCpuOfGroup[this.model.instances[instance].group];
-    this.allocatedMemory[host] += sign * group.memory;
-    this.updateCapacity(host);
   }
 }
