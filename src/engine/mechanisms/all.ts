@@ -132,7 +132,7 @@ export function createMechanisms(context: MechanismContext) {
   const roomMaker = new RoomMaker(context, placement, migrations);
   const rebalancing = new Rebalancing(context, migrations, demand, placement, restart, roomMaker);
   const lostTargets = new StuckMigrationTargetTracker(context, responders);
-  const unschedulable = new UnschedulableMigrations(context, migrations);
+  const unschedulable = new UnschedulableMigrations(context, migrations.slots);
   const maintenance = new Maintenance(context, {
     migrations,
     placement,

@@ -1,5 +1,5 @@
 /**
- * Live migration of instances. A request waits in a first-come, first-served queue until both hosts and the
+ * Live migration of instances. A request waits in a queue (migration-queue.ts) until both hosts and the
  * cluster are under their concurrency limits. It then spends the policy's setup overhead, copies memory
  * (pre-copy.ts) and switches over.
  *
@@ -13,7 +13,6 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { mean, sample } from "../../../kernel/distributions.ts";
 import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { QueueSet } from "../../../kernel/queue-set.ts";
 import { SortedListSet } from "../../../kernel/short-lists.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import { HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
@@ -21,6 +20,7 @@ import type { Mechanism, MechanismContext } from "../context.ts";
 import type { HostNetworkLinks } from "../links.ts";
 import { DEFAULT_PLACEMENT_OPTIONS } from "../placement/options.ts";
 import type { HostSelector } from "../placement/placement.ts";
+import { MigrationQueue, type QueuedMigrations } from "./migration-queue.ts";
 import {
   MIGRATION_COMPLETED,
   MIGRATION_GUEST_LOST,
@@ -44,11 +44,15 @@ const FETCHING = 4;
 
 const NO_MEMBERS: readonly number[] = [];
 
-export class Migrations implements Mechanism, MemoryCopyListener {
+export class Migrations implements Mechanism, MemoryCopyListener, QueuedMigrations {
   readonly hasUnfinishedWork = false;
   readonly switchovers: MigrationSwitchovers;
   /** The instances that have an active or queued migration. */
   readonly migrating: BitSet;
+  readonly slots: MigrationQueue;
+  /** For each instance, the two hosts of its current or most recent migration. */
+  readonly source: Int32Array;
+  readonly target: Int32Array;
   private readonly context: MechanismContext;
   private readonly placement: Pick<HostSelector, "refusal">;
   private readonly preCopy: PreCopy;
@@ -59,28 +63,16 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   private readonly stallTimer: number;
   private readonly overheadStream: Int32Array;
   private readonly meanOverhead: readonly number[];
-  /** For each cluster, the limit on concurrent migrations to or from one host. */
-  private readonly maxPerHost: readonly number[];
-  /** For each cluster, the limit on concurrent migrations away from one host. */
-  private readonly maxOutbound: readonly number[];
 
   private readonly stage: Uint8Array;
-  private readonly source: Int32Array;
-  private readonly target: Int32Array;
   private readonly reason: Uint8Array;
   private readonly incident: Int32Array;
   private readonly started: JournaledTimes;
 
-  /** For each host, the number of active migrations to or from it. `outbound` counts only those from it. */
-  private readonly activeOnHost: Int32Array;
-  private readonly outbound: Int32Array;
   /** For each host, the post-copy instances that are still fetching memory from it. */
   private readonly fetching: SortedListSet;
   /** For each cluster, the number of migrations that are active or queued. */
   private readonly pending: Int32Array;
-  /** For each cluster, the number of migrations that have started and not yet ended. */
-  private readonly active: Int32Array;
-  private readonly queued: QueueSet;
   /** The undo log of the arrays that are indexed by instance. */
   private readonly journal: UndoJournal;
 
@@ -99,10 +91,6 @@ export class Migrations implements Mechanism, MemoryCopyListener {
       engine.stream(`${name}|migration overhead`),
     );
     this.meanOverhead = model.clusters.map(({ migration }) => mean(migration.overhead));
-    this.maxPerHost = model.clusters.map(({ migration }) =>
-      Math.min(migration.perHost, migration.perNetwork),
-    );
-    this.maxOutbound = model.clusters.map(({ migration }) => migration.outboundPerHost);
     this.journal = arrays.journal(instances);
     this.stage = this.journal.uint8();
     this.source = this.journal.int32().fill(NONE);
@@ -110,13 +98,10 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.reason = this.journal.uint8();
     this.incident = this.journal.int32();
     this.started = arrays.times(instances);
-    this.activeOnHost = arrays.int32(model.hosts.length);
-    this.outbound = arrays.int32(model.hosts.length);
     this.fetching = new SortedListSet(arrays, model.hosts.length, instances);
-    this.active = arrays.int32(clusters);
     this.pending = arrays.int32(clusters);
     this.migrating = new BitSet(instances, (length) => arrays.int32(length));
-    this.queued = new QueueSet(arrays, clusters, instances);
+    this.slots = new MigrationQueue(context, this);
   }
 
   /**
@@ -173,10 +158,8 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.incident[instance] = engine.queue.incident;
     this.pending[state.clusterOf(instance)]++;
     this.migrating.set(instance, true);
-    // Every queued migration is currently blocked, so starting this one immediately does not overtake any
-    // that could run.
-    if (this.mayBegin(instance)) this.begin(instance);
-    else this.enqueue(instance);
+    this.stage[instance] = QUEUED;
+    this.slots.add(instance);
   }
 
   /** Returns whether `instance` has an active or queued migration. */
@@ -187,11 +170,6 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   /** Returns the reason for the current or most recent migration of `instance`. */
   reasonOf(instance: number): MigrationReason {
     return this.reason[instance] as MigrationReason;
-  }
-
-  /** Returns the number of active migrations to or from `host`. */
-  activeOn(host: number): number {
-    return this.activeOnHost[host];
   }
 
   /** Returns the number of active or queued migrations to `host`. */
@@ -261,10 +239,10 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     if (!this.isAwaited(host) || !state.isConnected(host)) return;
     engine.queue.cancel(this.stallTimer + host);
     this.connectionChanged(host);
-    this.beginQueued(model.hosts[host].cluster);
+    this.slots.beginQueued(model.hosts[host].cluster);
   }
 
-  private isAwaited(host: number): boolean {
+  isAwaited(host: number): boolean {
     return this.context.engine.queue.isPending(this.stallTimer + host);
   }
 
@@ -306,48 +284,19 @@ export class Migrations implements Mechanism, MemoryCopyListener {
 
   /** Starts the queued migrations of a cluster whose management plane has returned. */
   managementReturned(cluster: number): void {
-    this.beginQueued(cluster);
+    this.slots.beginQueued(cluster);
   }
 
-  /**
-   * Counts a migration that has no target host against the concurrency limits of `source` and its cluster.
-   * Returns false, without counting it, if a limit has been reached.
-   */
-  takeSlot(source: number): boolean {
-    if (!this.hasSlotAt(source)) return false;
-    this.outbound[source]++;
-    this.active[this.context.model.hosts[source].cluster]++;
-    return true;
+  isStillPossible(instance: number): boolean {
+    const { state } = this.context;
+    return this.canMigrateFrom(this.source[instance]) && state.isOpen(state.targetOf[instance]);
   }
 
-  freeSlot(source: number): void {
-    const { cluster } = this.context.model.hosts[source];
-    this.outbound[source]--;
-    this.active[cluster]--;
-    this.beginQueued(cluster);
+  giveUp(instance: number): void {
+    this.fail(instance, MIGRATION_TARGET_LOST);
   }
 
-  private hasSlotAt(source: number): boolean {
-    const { model, state } = this.context;
-    const { cluster } = model.hosts[source];
-    return (
-      this.active[cluster] < model.clusters[cluster].migration.perCluster &&
-      this.outbound[source] < this.maxOutbound[cluster] &&
-      state.isManaged(cluster)
-    );
-  }
-
-  private mayBegin(instance: number): boolean {
-    const maxPerHost = this.maxPerHost[this.context.state.clusterOf(instance)];
-    const source = this.source[instance];
-    return (
-      this.hasSlotAt(source) &&
-      this.activeOnHost[source] < maxPerHost &&
-      this.activeOnHost[this.target[instance]] < maxPerHost
-    );
-  }
-
-  private begin(instance: number): void {
+  begin(instance: number): void {
     const { model, state, engine, events } = this.context;
     const { queue, streams } = engine;
     const cluster = state.clusterOf(instance);
@@ -355,10 +304,6 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.journal.changing(instance);
     this.stage[instance] = SETTING_UP;
     this.started.set(instance, queue.now);
-    this.activeOnHost[this.source[instance]]++;
-    this.activeOnHost[this.target[instance]]++;
-    this.outbound[this.source[instance]]++;
-    this.active[cluster]++;
     const current = queue.incident;
     queue.incident = this.incident[instance];
     events.migrationStarted(instance, this.source[instance], this.target[instance], this.reasonOf(instance));
@@ -404,7 +349,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     const cluster = state.clusterOf(instance);
     this.reportEnd(instance, MIGRATION_COMPLETED, pause);
     this.unregister(instance);
-    this.beginQueued(cluster);
+    this.slots.beginQueued(cluster);
     events.capacityFreed(cluster);
   }
 
@@ -414,7 +359,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.preCopy.abandon(instance);
     this.reportEnd(instance, MIGRATION_GUEST_LOST, pause);
     this.unregister(instance);
-    this.beginQueued(this.context.state.clusterOf(instance));
+    this.slots.beginQueued(this.context.state.clusterOf(instance));
   }
 
   /** Marks as lost all post-copy guests whose source or target is `host`. */
@@ -434,7 +379,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.reportEnd(instance, MIGRATION_COMPLETED, pause);
     this.unregister(instance);
     state.switchToTarget(instance);
-    this.beginQueued(state.clusterOf(instance));
+    this.slots.beginQueued(state.clusterOf(instance));
     events.instanceMoved(instance, source, pause);
   }
 
@@ -443,7 +388,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     if (this.stage[instance] === COPYING) this.preCopy.abandon(instance);
     if (this.stage[instance] !== QUEUED) this.reportEnd(instance, outcome, pause);
     this.discard(instance);
-    this.beginQueued(state.clusterOf(instance));
+    this.slots.beginQueued(state.clusterOf(instance));
     events.migrationFailed(instance);
   }
 
@@ -476,15 +421,11 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     const { state, engine } = this.context;
     const cluster = state.clusterOf(instance);
     const source = this.source[instance];
-    const target = this.target[instance];
     const stage = this.stage[instance];
-    if (stage === QUEUED) this.queued.remove(instance);
+    if (stage === QUEUED) this.slots.removeQueued(instance);
     else {
       engine.queue.cancel(this.setUpTimer + instance);
-      this.activeOnHost[source]--;
-      this.activeOnHost[target]--;
-      this.outbound[source]--;
-      this.active[cluster]--;
+      this.slots.removeActive(instance);
     }
     if (stage === FETCHING) this.fetching.remove(source, instance);
     this.journal.changing(instance);
@@ -500,40 +441,6 @@ export class Migrations implements Mechanism, MemoryCopyListener {
       if (stage === IDLE || state.targetOf[instance] !== host) continue;
       if (stage === QUEUED || !queuedOnly) this.fail(instance, MIGRATION_TARGET_LOST);
     }
-  }
-
-  /**
-   * Starts, in order, the queued migrations of `cluster` that fit the concurrency limits, and fails those
-   * that have become impossible. A migration whose source or target is waiting for its network keeps its
-   * place in the queue.
-   */
-  private beginQueued(cluster: number): void {
-    const { state } = this.context;
-    let instance = this.queued.first[cluster];
-    while (instance !== NONE) {
-      const next = this.queued.next[instance];
-      if (this.isAwaited(this.source[instance]) || this.isAwaited(this.target[instance])) {
-        instance = next;
-        continue;
-      }
-      if (!this.canMigrateFrom(this.source[instance]) || !state.isOpen(state.targetOf[instance])) {
-        // Listeners notified of the failed migration may change the queue, so stop iterating. `fail` calls
-        // this method again for the rest of the queue.
-        this.fail(instance, MIGRATION_TARGET_LOST);
-        return;
-      }
-      if (this.mayBegin(instance)) {
-        this.queued.remove(instance);
-        this.begin(instance);
-      }
-      instance = next;
-    }
-  }
-
-  private enqueue(instance: number): void {
-    this.journal.changing(instance);
-    this.stage[instance] = QUEUED;
-    this.queued.add(instance, this.context.state.clusterOf(instance));
   }
 
   /**

@@ -5,21 +5,21 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
-import type { Migrations } from "./migration.ts";
+import type { MigrationQueue } from "./migration-queue.ts";
 
 export class UnschedulableMigrations implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: MechanismContext;
-  private readonly migrations: Pick<Migrations, "takeSlot" | "freeSlot">;
+  private readonly slots: MigrationQueue;
   private readonly timer: number;
   /**
    * For each instance, the source host on which its unschedulable migration holds a migration slot, or -1.
    */
   private readonly sourceOf: Int32Array;
 
-  constructor(context: MechanismContext, migrations: Pick<Migrations, "takeSlot" | "freeSlot">) {
+  constructor(context: MechanismContext, slots: MigrationQueue) {
     this.context = context;
-    this.migrations = migrations;
+    this.slots = slots;
     const { model, engine } = context;
     const count = model.clusters.some(({ migration }) => migration.pendingTimeout)
       ? model.instances.length
@@ -36,7 +36,7 @@ export class UnschedulableMigrations implements Mechanism {
     const { model, state, engine, events } = this.context;
     const { pendingTimeout } = model.clusters[state.clusterOf(instance)].migration;
     const source = state.hostOf[instance];
-    if (!pendingTimeout || this.sourceOf[instance] !== NONE || !this.migrations.takeSlot(source)) return;
+    if (!pendingTimeout || this.sourceOf[instance] !== NONE || !this.slots.takeSlot(source)) return;
     this.sourceOf[instance] = source;
     engine.queue.schedule(this.timer + instance, engine.queue.now + pendingTimeout);
     events.noted("migration unschedulable", instance);
@@ -48,6 +48,6 @@ export class UnschedulableMigrations implements Mechanism {
     if (source === NONE) return;
     this.sourceOf[instance] = NONE;
     this.context.engine.queue.cancel(this.timer + instance);
-    this.migrations.freeSlot(source);
+    this.slots.freeSlot(source);
   }
 }

@@ -76,7 +76,7 @@ function setUp(
       races: new AntiAffinityRaces(context, placement),
       preemptions: new VmPreemptionPlanner(context, placement),
       lostTargets: { blocks: () => false },
-      unschedulable: new UnschedulableMigrations(context, migrations),
+      unschedulable: new UnschedulableMigrations(context, migrations.slots),
     }),
     hosts,
     restart: {

@@ -129,7 +129,7 @@ describe("a single migration", () => {
     expect([migrations.isMigrating(0), migrations.headingFor(1)]).toEqual([true, 1]);
     simulation.run(100);
     expect([state.allocatedMemory[0], state.allocatedMemory[1]]).toEqual([0, 50]);
-    expect([migrations.isMigrating(0), migrations.headingFor(1), migrations.activeOn(0)]).toEqual([
+    expect([migrations.isMigrating(0), migrations.headingFor(1), migrations.slots.activeOn(0)]).toEqual([
       false,
       0,
       0,
@@ -716,7 +716,9 @@ describe("a guest in a post-copy migration", () => {
     expect(happened).toEqual(["302 0 moved from 0 after 2"]);
     expect(simulation.places()).toEqual([1, 0, 1]);
     expect([state.allocatedMemory[0], state.allocatedMemory[1]]).toEqual([1e8, 2e8]);
-    expect([migrations.activeOn(0), migrations.activeOn(1), migrations.headingFor(1)]).toEqual([1, 1, 0]);
+    expect([migrations.slots.activeOn(0), migrations.slots.activeOn(1), migrations.headingFor(1)]).toEqual([
+      1, 1, 0,
+    ]);
     expect([migrations.fetchingFrom(0), migrations.fetchingFrom(1)]).toEqual([1, 0]);
     expect([migrations.isMigrating(0), migrations.pendingIn(0)]).toEqual([true, 1]);
     expect(migrations.request(0, 2, MAINTENANCE_MIGRATION)).toBe(false);
@@ -725,7 +727,9 @@ describe("a guest in a post-copy migration", () => {
     expect(ended).toMatchObject([
       { at: 322, source: 0, target: 1, outcome: "completed", downtime: 2, transferred: 3.2e8, rounds: 11 },
     ]);
-    expect([migrations.activeOn(0), migrations.activeOn(1), migrations.fetchingFrom(0)]).toEqual([0, 0, 0]);
+    expect([migrations.slots.activeOn(0), migrations.slots.activeOn(1), migrations.fetchingFrom(0)]).toEqual([
+      0, 0, 0,
+    ]);
     expect([migrations.isMigrating(0), migrations.pendingIn(0)]).toEqual([false, 0]);
   });
 
@@ -746,7 +750,9 @@ describe("a guest in a post-copy migration", () => {
     migrations.hostLost(0);
     expect(happened.slice(1)).toEqual(["310 0 lost"]);
     expect(ended).toMatchObject([{ source: 0, target: 1, outcome: "guest lost", downtime: 2 }]);
-    expect([migrations.activeOn(0), migrations.activeOn(1), migrations.fetchingFrom(0)]).toEqual([0, 1, 0]);
+    expect([migrations.slots.activeOn(0), migrations.slots.activeOn(1), migrations.fetchingFrom(0)]).toEqual([
+      0, 1, 0,
+    ]);
     simulation.run(1000);
     expect(ended[1]).toMatchObject({ instance: 2, outcome: "completed" });
   });
@@ -759,7 +765,9 @@ describe("a guest in a post-copy migration", () => {
     migrations.hostLost(1);
     expect(ended).toMatchObject([{ instance: 0, outcome: "guest lost" }]);
     expect(happened).toHaveLength(1);
-    expect([migrations.activeOn(0), migrations.activeOn(1), migrations.fetchingFrom(0)]).toEqual([0, 0, 0]);
+    expect([migrations.slots.activeOn(0), migrations.slots.activeOn(1), migrations.fetchingFrom(0)]).toEqual([
+      0, 0, 0,
+    ]);
   });
 
   it("is lost if either host is cut off", () => {
@@ -799,8 +807,8 @@ describe("concurrency limits", () => {
     }
     const most = { host: 0, cluster: 0 };
     const trackPeaks = () => {
-      most.host = Math.max(most.host, ...[0, 1, 2, 3].map((host) => migrations.activeOn(host)));
-      most.cluster = Math.max(most.cluster, migrations.activeOn(0) + migrations.activeOn(2));
+      most.host = Math.max(most.host, ...[0, 1, 2, 3].map((host) => migrations.slots.activeOn(host)));
+      most.cluster = Math.max(most.cluster, migrations.slots.activeOn(0) + migrations.slots.activeOn(2));
     };
     trackPeaks();
     simulation.run(1e6, trackPeaks);
@@ -823,7 +831,7 @@ describe("concurrency limits", () => {
       [0, 0, 0, 1],
     );
     for (let instance = 0; instance < 4; instance++) migrations.request(instance, 2, REBALANCING_MIGRATION);
-    expect(migrations.activeOn(2)).toBe(2);
+    expect(migrations.slots.activeOn(2)).toBe(2);
     simulation.run(100);
     // Two migrations share the link of host 2 for 2 s, and the other two follow one at a time.
     expect(ended.map(({ instance, started, at }) => [instance, started, at])).toEqual([
@@ -893,7 +901,9 @@ describe("failures", () => {
     }
     expect(ended).toMatchObject([{ instance: 0, outcome: "source lost" }]);
     expect(failed.toSorted()).toEqual([0, 1]);
-    expect([migrations.pendingIn(0), migrations.activeOn(1), migrations.headingFor(1)]).toEqual([0, 0, 0]);
+    expect([migrations.pendingIn(0), migrations.slots.activeOn(1), migrations.headingFor(1)]).toEqual([
+      0, 0, 0,
+    ]);
   });
 
   it("of the network at either host leave the guest on its source", () => {
