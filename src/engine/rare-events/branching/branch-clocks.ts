@@ -11,8 +11,6 @@
  * - The shared clock forces each failure that reaches several sectors, in one branch for all of them.
  * - While a sector has a failure of its own, its clock is detached: it also forces the shared failures for
  *   that sector.
- * - Failures on demand, such as a generator that does not start, advance a clock with each success instead of
- *   with time. If a start fails with probability p, each success adds p / (1 - p) expected natural failures.
  */
 
 import { NONE } from "../../../kernel/none.ts";
@@ -20,8 +18,9 @@ import { groupPositionsByKey } from "../../../model/lists.ts";
 import type { MechanismContext } from "../../mechanisms/context.ts";
 import { Listener } from "../../mechanisms/dispatcher.ts";
 import type { BranchPlan } from "./branch-plan.ts";
-import { cellCount } from "./cells.ts";
+import { CellTally } from "./cell-tally.ts";
 import { BranchCountdowns } from "./countdowns.ts";
+import { DemandCounter } from "./demands.ts";
 import { ActiveFailureCounter } from "./disturbances.ts";
 import { type BackgroundWorkDoneCheck, EpisodeEndDetector } from "./episodes.ts";
 import { ForcingRule } from "./forcing-rule.ts";
@@ -35,12 +34,6 @@ import type { BranchStream } from "./sources/branch-streams.ts";
 import type { ForcedFailureInjector } from "./sources/sources.ts";
 import { strataOf } from "./strata.ts";
 import { firstForcingTimes } from "./warm-up-forcing.ts";
-
-/**
- * The maximum number of branches per demand, such as one start of a generator. Without this limit, a parent
- * path with a large weight could start a very large number of branches.
- */
-const ON_DEMAND_FAILURE_BRANCHES_MAX = 4;
 
 /**
  * The margin, in seconds, by which the replay of a branch stops before a natural failure. The margin keeps
@@ -91,11 +84,7 @@ export interface BranchStart {
 
 export class BranchScheduler extends Listener {
   readonly episodes: EpisodeEndDetector;
-  /** This replication's part of `PilotStatistics.exposure` and `PilotStatistics.atRisk`. */
-  readonly exposure: Float64Array;
-  readonly atRisk: Float64Array;
-  /** For each cell, this replication's forced failures, and its natural ones on paths that count. */
-  readonly samples: Int32Array;
+  readonly tally: CellTally;
   /** Whether all sectors of the current branch have recovered, so that the branch ends. */
   isBranchOver = false;
   readonly rule: ForcingRule;
@@ -128,11 +117,7 @@ export class BranchScheduler extends Listener {
    * * number of classes + class`.
    */
   private readonly streamOf: Int32Array;
-  /**
-   * For each class that fails on demand, such as a generator start, the seconds at risk that one demand adds
-   * to `exposure`. It is 0 for other classes.
-   */
-  private readonly secondsPerDemand: Float64Array;
+  private readonly demands: DemandCounter;
   private readonly countdowns: BranchCountdowns;
   private readonly disturbances: ActiveFailureCounter;
   /** For each branch stream, the current number of branches per second. */
@@ -205,12 +190,9 @@ export class BranchScheduler extends Listener {
     branchStreams.forEach(({ clock, sourceClass }, stream) => {
       this.streamOf[clock * classes.length + sourceClass] = stream;
     });
-    this.secondsPerDemand = Float64Array.from(classes, ({ odds = 0, rate }) => odds / rate);
     this.countdowns = new BranchCountdowns(arrays, branchStreams.length, sequence);
     this.disturbances = new ActiveFailureCounter(arrays, clocks, classes, strata);
-    this.exposure = engine.counts.float64(cellCount(strata));
-    this.atRisk = engine.counts.float64(cellCount(strata));
-    this.samples = engine.counts.int32(cellCount(strata));
+    this.tally = new CellTally(engine, strata);
     this.rates = arrays.float64(branchStreams.length);
     this.state = arrays.uint8(clocks).fill(ATTACHED, 0, this.shared > 1 ? clocks : 1);
     this.nextStream = arrays.int32(clocks);
@@ -229,6 +211,13 @@ export class BranchScheduler extends Listener {
       scales: this.countdowns.scales,
       isOpen: this.isOpen,
     });
+    this.demands = new DemandCounter(
+      classes,
+      this.rule,
+      this.countdowns,
+      this.tally,
+      this.queueBranch.bind(this),
+    );
   }
 
   /**
@@ -251,7 +240,7 @@ export class BranchScheduler extends Listener {
    * first call `settleAll`, and seed the `LowDiscrepancySequence`.
    */
   beginObservedTime(): void {
-    for (const tally of [this.exposure, this.atRisk, this.samples]) tally.fill(0);
+    this.tally.clear();
     this.restartCountdowns();
     this.rescheduleAll();
   }
@@ -384,7 +373,7 @@ export class BranchScheduler extends Listener {
     this.clearPending();
   }
 
-  /** Adds the time that has passed on all clocks to `exposure`. */
+  /** Adds the time that has passed on all clocks to the tally. */
   settleAll(): void {
     for (let clock = 0; clock <= this.shared; clock++) this.settle(clock);
   }
@@ -436,20 +425,8 @@ export class BranchScheduler extends Listener {
 
   private countDemand(clock: number, sourceClass: number, source: number): void {
     if (!this.covers(clock, sourceClass)) return;
-    const { countdowns } = this;
-    const level = this.rule.levelOf(source);
     const stream = this.streamOf[this.sources.classes.length * clock + sourceClass];
-    const time = this.weight[clock] * this.secondsPerDemand[sourceClass];
-    this.exposure[this.rule.cellOf(stream, level)] += time;
-    this.atRisk[this.rule.cellOf(stream, level)] += time;
-    const frequency = Math.min(
-      this.rule.forcedFrequency(stream, level),
-      ON_DEMAND_FAILURE_BRANCHES_MAX / time,
-    );
-    if (frequency === 0) return;
-    countdowns.advance(stream, time * frequency);
-    while (countdowns.isDue(stream)) this.queueBranch(stream, level, source, frequency);
-    countdowns.halveIfDue(stream);
+    this.demands.count(stream, sourceClass, source, this.weight[clock]);
   }
 
   override sourceFailing(source: number): void {
@@ -465,7 +442,7 @@ export class BranchScheduler extends Listener {
       const level = this.rule.levelOf(source);
       const isForced = this.rule.forcedFrequency(stream, level) > 0;
       if (!isForced && !isSampled && path.isCounted(sector)) {
-        this.samples[this.rule.cellOf(stream, level)]++;
+        this.tally.samples[this.rule.cellOf(stream, level)]++;
         isSampled = true;
       }
       if (this.rule.isBackground(stream, level)) continue;
@@ -530,23 +507,20 @@ export class BranchScheduler extends Listener {
     );
   }
 
-  /** Brings the countdowns of `clock` up to the current time, and adds the elapsed time to `exposure`. */
+  /** Brings the countdowns of `clock` up to the current time, and adds the elapsed time to the tally. */
   private settle(clock: number): void {
     const { now } = this.context.engine.queue;
     const elapsed = now - this.since[clock];
     if (elapsed === 0 || this.state[clock] === STOPPED) return;
     for (let stream = this.firstStream[clock]; stream < this.firstStream[clock + 1]; stream++) {
       const { sourceClass, share } = this.sources.branchStreams[stream];
-      if (this.secondsPerDemand[sourceClass] > 0 || !this.covers(clock, sourceClass)) continue;
+      if (this.demands.failsOnDemand(sourceClass) || !this.covers(clock, sourceClass)) continue;
       if (this.isOpen[sourceClass] === 0) continue;
       this.countdowns.advance(stream, this.rates[stream] * elapsed);
       const seconds = share * this.weight[clock] * elapsed;
       for (let level = 0; level < RELEVANCE_LEVELS; level++) {
         const ofLevel = this.shares.of(stream, level);
-        if (ofLevel === 0) continue;
-        const cell = this.rule.cellOf(stream, level);
-        this.exposure[cell] += seconds;
-        this.atRisk[cell] += seconds * ofLevel;
+        if (ofLevel !== 0) this.tally.addTime(this.rule.cellOf(stream, level), seconds, ofLevel);
       }
     }
     this.since[clock] = now;
@@ -571,7 +545,7 @@ export class BranchScheduler extends Listener {
     let soonest = Infinity;
     for (let stream = this.firstStream[clock]; stream < this.firstStream[clock + 1]; stream++) {
       const { sourceClass, share } = this.sources.branchStreams[stream];
-      const isClocked = this.secondsPerDemand[sourceClass] === 0 && this.covers(clock, sourceClass);
+      const isClocked = !this.demands.failsOnDemand(sourceClass) && this.covers(clock, sourceClass);
       const rate = isClocked ? share * weight * this.rule.totalFrequency(stream) : 0;
       this.rates[stream] = rate;
       const wait = rate > 0 ? this.countdowns.remaining(stream) / rate : Infinity;

@@ -255,13 +255,13 @@ export class BranchingSimulation {
   private addExposure(): void {
     const { exposure, atRisk } = this.statistics;
     for (let cell = 0; cell < exposure.length; cell++) {
-      exposure[cell] += this.clocks.exposure[cell];
-      atRisk[cell] += this.clocks.atRisk[cell];
+      exposure[cell] += this.clocks.tally.exposure[cell];
+      atRisk[cell] += this.clocks.tally.atRisk[cell];
     }
   }
 
   private recordSamples(): void {
-    const { atRisk, samples } = this.clocks;
+    const { atRisk, samples } = this.clocks.tally;
     const { classes } = this.sources;
     for (let cell = 0; cell < atRisk.length; cell++)
       if (atRisk[cell] > 0)
@@ -401,7 +401,7 @@ export class BranchingSimulation {
     // this cell would draw branches away from it.
     const isFluke = this.clocks.rarestUnforcedLoss * seconds < FLUKE_CHANCE_MAX;
     const scale = isFluke ? 0 : share / weight;
-    this.clocks.samples[cell]++;
+    this.clocks.tally.samples[cell]++;
     this.statistics.branches[cell]++;
     this.statistics.branchEvents[cell] += events;
     this.statistics.branchSeconds[cell] += seconds;
