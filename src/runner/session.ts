@@ -11,7 +11,7 @@ import { variantFolderName } from "../storage/folder/variant-folder.ts";
 import { ActiveRun, type CompiledScenario } from "./active-run.ts";
 import { ResumableJob, type Shard } from "./checkpoints/job.ts";
 import { leadingRequestFields, type StoredRequest } from "./checkpoints/request.ts";
-import { simulateToGoals } from "./evaluation/evaluation.ts";
+import { simulateToPlannedSize } from "./evaluation/evaluation.ts";
 import { pilotRunnerOf, prepareSampling } from "./evaluation/prepare.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { MultiRunOptions, RunnerOptions } from "./options.ts";
@@ -116,7 +116,7 @@ export class RunSession {
       this.#runs.push(new ActiveRun({ ...design, sampling, runSize, pilot, threads, options }));
     }
     const onBatch = runProgressReporter(this.#runs, this.#options);
-    await simulateToGoals(this.#runs, { ...this.#options, onBatch }, this.job?.earlierReplications);
+    await simulateToPlannedSize(this.#runs, { ...this.#options, onBatch }, this.job?.earlierReplications);
     return { runs: this.#runs, folder };
   }
 

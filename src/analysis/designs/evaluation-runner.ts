@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import type { Model } from "../../model/model.ts";
 import type { ResumableJob } from "../../runner/checkpoints/job.ts";
-import { type Stage, simulateStages, stageOf } from "../../runner/evaluation/evaluation.ts";
+import { type Stage, simulateUntilRuleStops, stageOf } from "../../runner/evaluation/evaluation.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import type { ReplicationPool } from "../../runner/pool/replication-pool.ts";
@@ -111,7 +111,7 @@ export class EvaluationRunner {
       this.#done += count;
       this.report({ phase: "run", done: this.#done, of, elapsed: secondsSince(this.#start) });
     };
-    await simulateStages(counted, { workers: this.pool.workers, signal: this.signal, onBatch });
+    await simulateUntilRuleStops(counted, { workers: this.pool.workers, signal: this.signal, onBatch });
     this.checkSignal();
   }
 

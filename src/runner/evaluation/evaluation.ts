@@ -87,7 +87,7 @@ export function stageOf(evaluations: readonly Evaluation[], replications: number
 }
 
 /** Simulates the stages of a stopping rule. The rule never sees the result of an interrupted stage. */
-export async function simulateStages(next: NextStage, controls: EvaluationControls): Promise<void> {
+export async function simulateUntilRuleStops(next: NextStage, controls: EvaluationControls): Promise<void> {
   do {
     const stage = [...(await next())];
     if (stage.length === 0) return;
@@ -99,7 +99,7 @@ export async function simulateStages(next: NextStage, controls: EvaluationContro
  * Simulates `evaluations` in stages, each of which extends all of them to the largest size that any plans.
  * Only then are they extended to `minimum`, so that a resumed command takes the same steps as a new one.
  */
-export function simulateToGoals(
+export function simulateToPlannedSize(
   evaluations: readonly Evaluation[],
   controls: EvaluationControls & { readonly confidence: number },
   minimum = 0,
@@ -113,5 +113,5 @@ export function simulateToGoals(
     done = wanted;
     return stageOf(evaluations, wanted);
   };
-  return simulateStages(next, controls);
+  return simulateUntilRuleStops(next, controls);
 }

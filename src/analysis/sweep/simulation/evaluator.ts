@@ -8,8 +8,8 @@ import {
   type EvaluationControls,
   forEachDesign,
   type Stage,
-  simulateStages,
-  simulateToGoals,
+  simulateToPlannedSize,
+  simulateUntilRuleStops,
 } from "../../../runner/evaluation/evaluation.ts";
 import { unlessAborted } from "../../../runner/pool/in-order.ts";
 import { deliverReplicationsInOrder } from "../../../runner/pool/replicate.ts";
@@ -127,7 +127,7 @@ export class SweepEvaluator {
       });
       const onBatch = (count: number): void =>
         this.#progress.add(point, count, evaluation.runSize?.replications ?? 0, evaluation);
-      await simulateToGoals([evaluation], { ...this.#options, onBatch }, earlierOfDesigns[point]);
+      await simulateToPlannedSize([evaluation], { ...this.#options, onBatch }, earlierOfDesigns[point]);
       if (evaluation.replications > 0) results[point] = await this.#finish(design, evaluation, first);
     });
     const replications =
@@ -169,7 +169,7 @@ export class SweepEvaluator {
       const point = (evaluations as readonly unknown[]).indexOf(evaluation);
       this.#progress.add(point, added, stage.get(evaluation) ?? 0, evaluation);
     };
-    await simulateStages(next, { ...this.#options, onBatch });
+    await simulateUntilRuleStops(next, { ...this.#options, onBatch });
     const results = await Promise.all(designs.map((design, i) => this.#finish(design, evaluations[i])));
     return { results, replications, choice: undecidedIfUnseenFailuresMatter(selector.choice(), results) };
   }
