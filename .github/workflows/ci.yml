@@ -1,6 +1,11 @@
 name: CI
 
-on: [push, pull_request]
+# A push to another branch is checked through its pull request, so that it runs once.
+on:
+  push:
+    branches: [main]
+    tags: ["**"]
+  pull_request:
 
 permissions:
   contents: read
@@ -14,6 +19,10 @@ jobs:
         # These are the oldest version that package.json allows, and the newest release.
         node: ["20.19", current]
         step: [lint, typecheck, test, end-to-end, validation, integration, tagged]
+        # The results of the linter and the type checker do not depend on the version of Node.
+        exclude:
+          - { node: current, step: lint }
+          - { node: current, step: typecheck }
     timeout-minutes: 60
     runs-on: ubuntu-latest
     # The tests install Debian packages as root. An init process reaps the subprocesses that they kill.
@@ -30,6 +39,7 @@ jobs:
       - name: Let Git use the checkout, which another user owns
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: mamba-org/setup-micromamba@v2
+        if: matrix.step == 'end-to-end' || matrix.step == 'integration'
         with:
           init-shell: none
       - run: .ci/run --only ${{ matrix.step }}

@@ -34,7 +34,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/debian
+      - run: .ci/debian --all
       - run: npm ci --no-audit --no-fund
       - name: Run one shard with ten times as many random cases
         env:

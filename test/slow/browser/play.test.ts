@@ -1,7 +1,7 @@
 /** Tests the page of `quorate play` in real browsers, and compares its results with the command line. */
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { loadScenario, run } from "../../../src/index.ts";
 import { IncidentNarrator } from "../../../src/report/narrative/incident-narrative.ts";
 import type { ReplayedEvent } from "../../../src/runner/replay/replay.ts";
@@ -38,13 +38,14 @@ const KEEP_SAVED = `window.saved = new Promise((resolve) => {
 }); 0`;
 
 describe.each(BROWSERS)("in %s", (name) => {
-  if (browserIsMissing(name)) return void test.skip("is skipped because the browser is not installed");
   const inCi = name === "chromium" ? { tags: ["ci"] } : {};
   let browser: Browser;
+  // The hooks run only for selected tests, so CI does not need Firefox.
   beforeAll(async () => {
-    browser = await startBrowser(name);
+    if (!browserIsMissing(name)) browser = await startBrowser(name);
   });
-  afterAll(() => browser.close());
+  beforeEach(({ skip }) => skip(browser === undefined, `${name} is not installed`));
+  afterAll(() => browser?.close());
   const open = (file: string, options?: Parameters<typeof player>[3]) =>
     player(browser, inFolder(), [file, "-k", "0"], options);
 

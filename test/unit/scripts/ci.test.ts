@@ -58,8 +58,8 @@ describe.runIf(hasProgram("timeout") && hasProgram("git"))(".ci/run", () => {
       mkdirSync(inFolder("test", path.split("/")[0]), { recursive: true });
       writeFileSync(inFolder(`test/${path}.test.ts`), text);
     }
-    stub(".ci/debian");
-    stub(".ci/notebooks");
+    stub(".ci/debian", 'echo "Debian: $*"');
+    stub(".ci/notebooks", "echo echo Notebooks");
     writeFileSync(inFolder("page.md"), "committed");
     const commit = "git -c user.name=test -c user.email=test@example.invalid commit -q -m test";
     execFileSync("sh", ["-c", `git init -q && git add -A && ${commit}`], {
@@ -105,6 +105,25 @@ describe.runIf(hasProgram("timeout") && hasProgram("git"))(".ci/run", () => {
       passed: ["install", "typecheck"],
     });
     expect(ci("true", "--only")).toMatchObject({ status: 2, passed: [] });
+  });
+
+  test.each([
+    [["--only", "lint"], "", false],
+    [["--only", "test"], "procps", false],
+    [["--only", "end-to-end"], "procps bsdutils zsh fish", false],
+    [["--only", "integration"], "procps chromium jq", true],
+    [["validation"], "procps procps chromium jq procps chromium", true],
+    [["tagged"], "procps chromium", false],
+  ])("with %j, installs only what those steps need", (args, packages, hasNotebooks) => {
+    const lines = ci("true", ...args).stdout.split("\n");
+    expect(lines).toContain(`Debian: ${packages}`);
+    expect(lines.includes("Notebooks")).toBe(hasNotebooks);
+  });
+
+  test("runs no step if a package cannot be installed", () => {
+    stub(".ci/debian", "exit 1");
+    const { status, passed } = ci("true");
+    expect([status === 0, passed]).toEqual([false, []]);
   });
 
   test("has the steps that the workflow runs as jobs", () => {
