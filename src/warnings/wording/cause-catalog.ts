@@ -58,12 +58,12 @@ const PREFERENCE_REMEDY =
 
 /** What returns a VM to its preferred hosts, for each platform on which anything does. */
 const WAYS_HOME: Readonly<Record<string, string>> = {
-  vsphere: ", and use `rebalancing: drs`",
+  vsphere: ", which needs `rebalancing: drs`",
   proxmox: "",
   ...Object.fromEntries(
     ["kubevirt", "harvester", "kubermatic"].map((name) => [
       name,
-      ", and use `rebalancing: {descheduler: {nodeAffinity: true}}`",
+      ", which needs `rebalancing: {descheduler: {nodeAffinity: true}}`",
     ]),
   ),
 };
