@@ -146,7 +146,11 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     ...graph,
   ];
   const missing = missingDomainsIn(written, domains, sites.missingLinks(clusters));
+  // A Kubernetes cluster with workloads replaces the entry of the same name that lists only its bare-metal
+  // nodes.
+  const entries = new Map([...written, ...withPods].map(({ name, lines }) => [name, lines]));
   const summary = summaryOf(
+    entries.size,
     clusters,
     withPods.flatMap(({ workloads }) => workloads),
   );
@@ -163,12 +167,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
       ...domains.written().flatMap(([kind, domain]) => yamlEntryLines(1, kind, domain)),
       ...sites.lines,
     ]),
-    ...block(
-      "clusters",
-      // A Kubernetes cluster with workloads replaces the entry of the same name that lists only its
-      // bare-metal nodes.
-      [...new Map([...written, ...withPods].map(({ name, lines }) => [name, lines])).values()].flat(),
-    ),
+    ...block("clusters", [...entries.values()].flat()),
     ...block(
       "services",
       ["entry", undefined, "internal"].flatMap((wanted) =>
@@ -282,13 +281,17 @@ function shortName(name: string): string {
   return (/^[\d.]+$/.test(name) ? name : name.split(".")[0]).toLowerCase();
 }
 
-function summaryOf(clusters: readonly InventoryCluster[], workloads: readonly InventoryWorkload[]): string {
+function summaryOf(
+  clusterCount: number,
+  clusters: readonly InventoryCluster[],
+  workloads: readonly InventoryWorkload[],
+): string {
   const hosts = clusters.flatMap((cluster) => cluster.hosts).filter(({ isAssumed }) => !isAssumed);
   const vms = clusters.flatMap((cluster) => cluster.vms);
   const daemons = workloads.filter(({ kind }) => kind === "DaemonSet").length;
   const nodes = [...hosts, ...vms].filter(({ node }) => node !== undefined).length;
   return [
-    formatCountWithNoun(clusters.length, "cluster"),
+    formatCountWithNoun(clusterCount, "cluster"),
     formatCountWithNoun(hosts.length, "host"),
     ...(vms.length > 0 ? [formatCountWithNoun(vms.length, "VM")] : []),
     ...(nodes > 0 ? [formatCountWithNoun(nodes, "Kubernetes node")] : []),

@@ -1,4 +1,5 @@
 /** Checks that OpenStack, Proxmox and Nutanix imports use or name every rule and state in their files. */
+import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { domainsOfHost, totalsOf, useImport } from "./imported.ts";
 
@@ -143,4 +144,12 @@ test("a Nutanix import tells similar host IDs apart, and names devices and pause
   expect(summary).toBe("1 cluster, 2 hosts, 2 VMs");
   expect(comments).toContain("pinned vCPUs of 1 VM (v1)");
   expect(comments).toContain("1 VM (v3) in a paused or unknown state");
+});
+
+test("the summary counts a Kubernetes cluster on VMs, like the estate", async () => {
+  const folder = "examples/kubernetes";
+  const files = readdirSync(folder).map((name) => [name, readFileSync(`${folder}/${name}`)]);
+  const { summary, at } = await imported(Object.fromEntries(files));
+  expect(Object.keys(at("clusters"))).toEqual(["prod", "kubernetes"]);
+  expect(summary).toMatch(/^2 clusters, 6 hosts/);
 });
