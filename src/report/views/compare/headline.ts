@@ -6,7 +6,7 @@ import { type Conclusion, conclusionsOfRuns, unbeatenVariants, type VariantRanki
 import { servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
 import { rebalancingRecommendations } from "./recommendation.ts";
-import { serviceNamesByImportance } from "./summary.ts";
+import { serviceNamesByImportance } from "./service-order.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
 /** The maximum number of names that are listed. A longer list is replaced by its count. */

@@ -16,13 +16,9 @@ import { assumedRecoveryLines, engineVersionMismatchWarning, warningsSection } f
 import { differencesFigure, differencesSection } from "./differences.ts";
 import { comparisonHeadline } from "./headline.ts";
 import { anyRunHasDataLossOrRecoverySlo, comparedRecoverySection } from "./recovery.ts";
+import { serviceNamesByImportance } from "./service-order.ts";
 import { sideBySideSection } from "./side-by-side.ts";
-import {
-  areAllScripted,
-  comparisonSummary,
-  serviceNamesByImportance,
-  servicesThatFitTable,
-} from "./summary.ts";
+import { areAllScripted, comparisonSummary, servicesThatFitTable } from "./summary.ts";
 
 /** The maximum number of variant names in the title. With more variants, the title gives only their count. */
 const NAMES_MAX = 3;

@@ -24,7 +24,7 @@ import { labeledServiceMetrics } from "../metrics.ts";
 import { totalCostCell } from "../run/all-metrics.ts";
 import { availabilityFigure, withConfidenceLevel } from "../services.ts";
 import { qualifiedVerdictCell } from "../verdict.ts";
-import { serviceNamesByImportance } from "./summary.ts";
+import { serviceNamesByImportance } from "./service-order.ts";
 
 interface MetricLine {
   readonly label: string;

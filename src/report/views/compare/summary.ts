@@ -4,23 +4,15 @@ import { isDesignRankingRobust } from "../../../metrics/estimates/plausible-orde
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
 import { formatCountWithNoun } from "../../../text/format/format.ts";
-import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, quietLine, type TextLine, text, warningToneLine } from "../../document/document.ts";
 import { omittedCausesLine } from "../omissions.ts";
+import { isAlwaysShown } from "../service-importance.ts";
 import {
-  byImportance,
-  highestImportance,
-  isAlwaysShown,
-  type ServiceImportance,
-} from "../service-importance.ts";
-import {
-  importanceByService,
   intervalUncertaintyKindsNote,
   metricsOnlyFlagNote,
   omittedServicesLine,
   SCRIPTED_FAULTS_NOTE,
-  servicesInDisplayOrder,
 } from "../services.ts";
 import { missedOrUndecidedSloLines } from "../verdict.ts";
 import { wholePercentChanceText } from "./change.ts";
@@ -29,6 +21,7 @@ import { isDegradedInAnyRun } from "./degraded.ts";
 import { decidingServiceNames } from "./headline.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
 import { anyRunHasDataLossOrRecoverySlo, recoverySlosByRun, recoverySloTable } from "./recovery.ts";
+import { importanceByName, serviceNamesByImportance } from "./service-order.ts";
 import { infrastructureDowntimeNote, serviceTables } from "./service-tables.ts";
 import { comparedErrorBudgetTable, errorBudgetSloRowGroups } from "./slo-table.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
@@ -134,25 +127,6 @@ function missedSloLines(runs: readonly Result[], names: readonly string[]): Text
 
 export function areAllScripted(runs: readonly Result[]): boolean {
   return runs.every(({ run }) => run.happened !== undefined);
-}
-
-/** Rates each service by name, over all runs that have it. */
-function importanceByName(runs: readonly Result[]): Map<string, ServiceImportance> {
-  const rated = runs.flatMap((result) => [...importanceByService(result)]);
-  return new Map(
-    groupByKey(rated, ([{ name }]) => name).map(([name, same]) => [
-      name,
-      highestImportance(same.map(([, importance]) => importance)),
-    ]),
-  );
-}
-
-/** Returns the names of all services by importance, with the further members of sets last. */
-export function serviceNamesByImportance(runs: readonly Result[]): string[] {
-  const importances = importanceByName(runs);
-  const names = new Set(runs.flatMap((result) => servicesInDisplayOrder(result)).map(({ name }) => name));
-  const sorted = [...names].sort((a, b) => byImportance(importances.get(a)!, importances.get(b)!));
-  return [...new Set([...sorted, ...importances.keys()])];
 }
 
 /** Returns the names of the services that fit in `rows` rows, the first, and those always shown. */

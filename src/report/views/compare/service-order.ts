@@ -1,0 +1,24 @@
+/** Orders the services of several runs by their highest importance in any run. */
+import type { Result } from "../../../metrics/estimates/result.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { byImportance, highestImportance, type ServiceImportance } from "../service-importance.ts";
+import { importanceByService, servicesInDisplayOrder } from "../services.ts";
+
+/** Rates each service by name, over all runs that have it. */
+export function importanceByName(runs: readonly Result[]): Map<string, ServiceImportance> {
+  const rated = runs.flatMap((result) => [...importanceByService(result)]);
+  return new Map(
+    groupByKey(rated, ([{ name }]) => name).map(([name, same]) => [
+      name,
+      highestImportance(same.map(([, importance]) => importance)),
+    ]),
+  );
+}
+
+/** Returns the names of all services by importance, with the further members of sets last. */
+export function serviceNamesByImportance(runs: readonly Result[]): string[] {
+  const importances = importanceByName(runs);
+  const names = new Set(runs.flatMap((result) => servicesInDisplayOrder(result)).map(({ name }) => name));
+  const sorted = [...names].sort((a, b) => byImportance(importances.get(a)!, importances.get(b)!));
+  return [...new Set([...sorted, ...importances.keys()])];
+}
