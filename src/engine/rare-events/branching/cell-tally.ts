@@ -1,4 +1,4 @@
-/** Counts, for each cell, the time at risk and the failures of one replication, for the pilot's statistics. */
+/** Counts, for each cell, the time at risk and the failures of one replication. */
 import type { Engine } from "../../../kernel/engine.ts";
 import { cellCount } from "./cells.ts";
 import type { StrataLayout } from "./strata.ts";

@@ -43,7 +43,7 @@ export class DemandCounter {
     return this.secondsPerDemand[sourceClass] > 0;
   }
 
-  /** Counts one demand that `source` has met on a path with `weight`, and queues the branches that are due. */
+  /** Counts one demand that `source` has met on a path with `weight`, and queues any due branches. */
   count(stream: number, sourceClass: number, source: number, weight: number): void {
     const { countdowns, rule } = this;
     const level = rule.levelOf(source);
