@@ -10,6 +10,7 @@ const BASELINES = {
   "0.6.0": { commit: "bd635ef5", variable: "QUORATE_0_6_0" },
   "0.7.0": { commit: "a04380a7", variable: "QUORATE_0_7_0" },
   "0.8.0": { commit: "197488e6", variable: "QUORATE_0_8_0" },
+  "0.9.0": { commit: "50562de9", variable: "QUORATE_0_9_0" },
 } as const;
 
 export type Baseline = keyof typeof BASELINES;

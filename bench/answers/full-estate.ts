@@ -66,8 +66,8 @@ function estateOf(layout: EstateLayout, hosts: number): object {
   };
 }
 
-export function fullEstate(layout: EstateLayout): string {
-  return stringify(estateOf(layout, 96), { aliasDuplicateObjects: false });
+export function fullEstate(layout: EstateLayout, hosts = 96): string {
+  return stringify(estateOf(layout, hosts), { aliasDuplicateObjects: false });
 }
 
 /** Returns a day in which the site loses a room for three hours, and nothing else fails. */

@@ -152,6 +152,12 @@ export const ESTATE_ROWS: Readonly<Record<string, AnswerRow>> = {
   "estate-arrays": estateRow("openshift-arrays", 0.5),
   "estate-ceph": estateRow("openshift-ceph", 0.5),
   "estate-vsphere": estateRow("vsphere-arrays", 0.7),
+  "estate-480": {
+    sides: againstBefore({ baseline: "0.9.0", scenario: () => fullEstate("openshift-ceph", 480) }),
+    figure: CPU_TIME,
+    loss: lossBesidesPrecision,
+    atMost: 1,
+  },
 };
 
 export const ROWS: Readonly<Record<string, AnswerRow>> = {
