@@ -126,6 +126,8 @@ export interface ModelSummary
   readonly plannedWork?: { readonly hosts: number; readonly changes: number };
   /** The time at which observation begins in each replication, in seconds. */
   readonly warmUp: number;
+  /** Whether a default or an explicit warm-up precedes the observed time. */
+  readonly hasWarmUp?: boolean;
   readonly horizon: number;
   readonly cost?: CostModel;
   readonly isMetricsOnly?: true;
@@ -190,6 +192,7 @@ export function summarizeModel(
     driftScope: driftScopeOf(model),
     unsettled: unsettledByService(model),
     tails: model.start.tails,
+    hasWarmUp: model.start.warmUp + model.warmUp > 0,
     regularChances: nonPoissonFailureChances(model),
     hours: model.crews[0]?.hours,
     quorums: summarizeQuorums(model),

@@ -12,6 +12,7 @@ import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { weightedOutageDowntimes } from "../accumulators/episodes.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import { accountWarnings } from "./account-warnings.ts";
+import { cutOutageWarnings } from "./cut-outage-warnings.ts";
 import { driftWarnings } from "./drift-warnings.ts";
 import type { ServiceResult } from "./result.ts";
 import { identicalServiceSets } from "./sets.ts";
@@ -49,7 +50,7 @@ export function smallSampleWarnings({
   model,
   services,
 }: {
-  readonly model: Parameters<typeof driftWarnings>[0];
+  readonly model: Parameters<typeof driftWarnings>[0] & Parameters<typeof cutOutageWarnings>[0];
   readonly services: readonly ServiceAccumulator[];
 }): Warning[] {
   const sets = identicalServiceSets(model.services);
@@ -71,7 +72,12 @@ export function smallSampleWarnings({
       figures: { replications: finding.figures.replications, set: set.name, set_size: set.members.length },
     });
   });
-  return [...driftWarnings(model, services), ...accountWarnings(model.services, services), ...thin];
+  return [
+    ...driftWarnings(model, services),
+    ...accountWarnings(model.services, services),
+    ...thin,
+    ...cutOutageWarnings(model, services),
+  ];
 }
 
 function findingOf(accumulator: ServiceAccumulator, service: string): SampleFinding | undefined {
