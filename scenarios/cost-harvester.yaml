@@ -12,9 +12,9 @@
 # the Longhorn software, after which operators must restart every VM.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99692 % (99.99684 to 99.99701 %)
-#   worker-capacity: available 99.99670 % (99.99660 to 99.99679 %)
-#   management-plane: available 99.9999837 % (99.9999813 to 99.9999858 %)
+#   kubernetes-api: available 99.99687 % (99.99674 to 99.99701 %)
+#   worker-capacity: available 99.99664 % (99.99647 to 99.99680 %)
+#   management-plane: available 99.9999838 % (99.9999803 to 99.9999862 %)
 title: Three-year cost of 20 hosts on SUSE Harvester
 horizon: 3y
 domains:

@@ -10,13 +10,13 @@
 # Result: The platform costs 1,610 kUSD, nearly all of it for staff.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99746 % (99.99734 to 99.99758 %)
-#   worker-capacity: available 99.99115 % (99.99080 to 99.99144 %)
-#   keystone: available 99.9999289 % (99.9999236 to 99.9999328 %)
-#   nova: available 99.999890 % (99.999880 to 99.999900 %)
-#   neutron: available 99.999890 % (99.999880 to 99.999900 %)
-#   cinder: available 99.999890 % (99.999880 to 99.999900 %)
-#   management-plane: available 99.999890 % (99.999880 to 99.999900 %)
+#   kubernetes-api: available 99.99744 % (99.99731 to 99.99756 %)
+#   worker-capacity: available 99.99115 % (99.99088 to 99.99142 %)
+#   keystone: available 99.9999243 % (99.9999205 to 99.9999283 %)
+#   nova: available 99.999884 % (99.999875 to 99.999892 %)
+#   neutron: available 99.999884 % (99.999875 to 99.999892 %)
+#   cinder: available 99.999884 % (99.999875 to 99.999892 %)
+#   management-plane: available 99.999884 % (99.999875 to 99.999892 %)
 title: Three-year cost of 20 hosts on OpenStack
 horizon: 3y
 domains:

@@ -23,9 +23,9 @@
 #     quorate run scenarios/domains-two-to-three.yaml --horizon 182d
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.9999924 % (99.9999911 to 99.9999935 %)
-#   hosted-control-plane: available 99.9999924 % (99.9999911 to 99.9999935 %)
-#   three-members: available 99.999722 % (99.999707 to 99.999735 %)
+#   foundation-management: available 99.9999910 % (99.9999890 to 99.9999922 %)
+#   hosted-control-plane: available 99.9999910 % (99.9999890 to 99.9999922 %)
+#   three-members: available 99.999720 % (99.999709 to 99.999730 %)
 title: A database that grows from two failure domains to three
 domains:
   # Each hall includes its power and network. The failure rate is an assumption, as in

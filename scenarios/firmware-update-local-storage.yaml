@@ -13,8 +13,8 @@
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available, no outage seen (98.5 to 100.0 %)
-#   every-worker: available 99.7882 % (99.7871 to 99.7894 %)
-#   worker-capacity: available 99.9511 % (99.9476 to 99.9546 %)
+#   every-worker: available 99.7850 % (99.7824 to 99.7870 %)
+#   worker-capacity: available 99.9504 % (99.9468 to 99.9539 %)
 title: Firmware update without shared storage
 clusters:
   prod:

@@ -10,11 +10,11 @@
 # is long enough for etcd to lose its leader.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.9999773 % (99.9999763 to 99.9999781 %)
-#   production-workers: available 99.999824 % (99.999818 to 99.999830 %)
-#   staging-api: available 99.999736 % (99.999726 to 99.999747 %)
-#   dev-api: available 99.999737 % (99.999726 to 99.999748 %)
-#   management-plane: available 99.9999889 % (99.9999880 to 99.9999897 %)
+#   production-api: available 99.9999775 % (99.9999766 to 99.9999783 %)
+#   production-workers: available 99.99982 % (99.99885 to 99.99982 %)
+#   staging-api: available 99.999742 % (99.999731 to 99.999752 %)
+#   dev-api: available 99.999742 % (99.999730 to 99.999753 %)
+#   management-plane: available 99.9999885 % (99.9999863 to 99.9999895 %)
 title: Harvester on three 64 GB servers
 people:
   engineers: {}

@@ -14,11 +14,11 @@
 # operators move VMs back after each failure and patch.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.99699 % (99.99675 to 99.99720 %)
-#   production-workers: available 99.9882 % (99.9874 to 99.9889 %)
-#   staging-api: available 99.9877 % (99.9870 to 99.9884 %)
-#   dev-api: available 99.9888 % (99.9881 to 99.9895 %)
-#   management-plane: available 99.96223 % (99.96193 to 99.96253 %)
+#   production-api: available 99.99703 % (99.99686 to 99.99719 %)
+#   production-workers: available 99.9883 % (99.9877 to 99.9888 %)
+#   staging-api: available 99.9880 % (99.9874 to 99.9886 %)
+#   dev-api: available 99.9884 % (99.9879 to 99.9890 %)
+#   management-plane: available 99.96216 % (99.96188 to 99.96244 %)
 title: Harvester on two servers, a known design mistake
 people:
   engineers: {}

@@ -11,12 +11,12 @@
 # affected. Evacuations are delayed only if a compute host fails during a controller outage, which is rare.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.9999990 % (99.9999937 to 99.9999992 %)
-#   worker-capacity: available, no outage seen (99.9956 to 100.0000 %)
-#   every-worker: available 99.9964 % (99.9956 to 99.9968 %)
-#   keystone: available 99.983 % (99.971 to 99.990 %)
-#   nova: available 99.983 % (99.971 to 99.990 %)
-#   management-plane: available 99.983 % (99.971 to 99.990 %)
+#   kubernetes-api: available 99.9999989 % (99.9999941 to 99.9999991 %)
+#   worker-capacity: available, no outage seen (99.9950 to 100.0000 %)
+#   every-worker: available 99.9959 % (99.9950 to 99.9966 %)
+#   keystone: available 99.981 % (99.972 to 99.988 %)
+#   nova: available 99.981 % (99.972 to 99.988 %)
+#   management-plane: available 99.981 % (99.972 to 99.988 %)
 title: Keystone without high availability
 people:
   engineers: {count: 2}

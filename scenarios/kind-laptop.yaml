@@ -7,8 +7,8 @@
 # is a single point of failure.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.96436 % (99.96431 to 99.96442 %)
-#   workers: available 99.963895 % (99.963852 to 99.963937 %)
+#   kubernetes-api: available 99.96437 % (99.96431 to 99.96442 %)
+#   workers: available 99.963908 % (99.963862 to 99.963943 %)
 title: A Kind cluster on one machine
 horizon: 90d
 clusters:

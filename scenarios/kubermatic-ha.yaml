@@ -17,9 +17,9 @@
 # downtime of `all-vms`.
 #
 # Answer (95 % intervals of quorate run):
-#   half-the-vms: available 99.99601 % (99.99577 to 99.99624 %)
-#   all-vms: available 99.99422 % (99.99392 to 99.99452 %)
-#   management-plane: available 99.999984 % (99.999977 to 99.999988 %)
+#   half-the-vms: available 99.99615 % (99.99584 to 99.99642 %)
+#   all-vms: available 99.99449 % (99.99417 to 99.99480 %)
+#   management-plane: available 99.9999845 % (99.9999795 to 99.9999874 %)
 title: Kubermatic Virtualization, minimal high-availability installation
 domains:
   rack: {count: 3}

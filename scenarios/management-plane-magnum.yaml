@@ -13,16 +13,16 @@
 # is therefore affected only if a server fails during the outage.
 #
 # Answer (95 % intervals of quorate run):
-#   nova: available 99.97453 % (99.97438 to 99.97466 %)
-#     infrastructure only 99.999888 % (99.999883 to 99.999894 %)
-#   magnum: available 99.97453 % (99.97438 to 99.97466 %)
-#     infrastructure only 99.999888 % (99.999883 to 99.999894 %)
-#   a-etcd: available 99.99936 % (99.99923 to 99.99946 %)
-#   b-etcd: available 99.99935 % (99.99923 to 99.99943 %)
-#   a-api: available 99.99932 % (99.99917 to 99.99942 %)
-#   b-api: available 99.99918 % (99.99903 to 99.99930 %)
-#   a-workload: available 99.99868 % (99.99855 to 99.99882 %)
-#   all-apis: available 99.99907 % (99.99887 to 99.99921 %)
+#   nova: available 99.9741 % (99.9722 to 99.9745 %)
+#     infrastructure only 99.9998885 % (99.9998873 to 99.9998895 %)
+#   magnum: available 99.9741 % (99.9722 to 99.9745 %)
+#     infrastructure only 99.9998885 % (99.9998873 to 99.9998895 %)
+#   a-etcd: available 99.999273 % (99.999243 to 99.999302 %)
+#   b-etcd: available 99.999278 % (99.999249 to 99.999306 %)
+#   a-api: available 99.999244 % (99.999212 to 99.999275 %)
+#   b-api: available 99.999133 % (99.999103 to 99.999164 %)
+#   a-workload: available 99.9986 % (99.9959 to 99.9987 %)
+#   all-apis: available 99.999044 % (99.999005 to 99.999082 %)
 title: Kubernetes clusters managed by Magnum on OpenStack
 domains:
   rack: {count: 3}

@@ -15,13 +15,13 @@
 # management plane is a failure domain that spans every cluster, yet it has the availability of a single VM.
 #
 # Answer (95 % intervals of quorate run):
-#   vcenter: available 99.97243 % (99.97222 to 99.97266 %)
-#     infrastructure only 99.99788 % (99.99778 to 99.99796 %)
-#   provisioning: available 99.97220 % (99.97198 to 99.97243 %)
-#     infrastructure only 99.99764 % (99.99753 to 99.99774 %)
-#   guest-api: available 99.99853 % (99.99846 to 99.99860 %)
-#   guest-workload: available 99.99822 % (99.99815 to 99.99830 %)
-#   work-b-vms: available 99.99717 % (99.99685 to 99.99746 %)
+#   vcenter: available 99.97265 % (99.97250 to 99.97279 %)
+#     infrastructure only 99.99792 % (99.99785 to 99.99799 %)
+#   provisioning: available 99.97240 % (99.97225 to 99.97254 %)
+#     infrastructure only 99.99768 % (99.99760 to 99.99776 %)
+#   guest-api: available 99.99853 % (99.99846 to 99.99859 %)
+#   guest-workload: available 99.99823 % (99.99815 to 99.99829 %)
+#   work-b-vms: available 99.99730 % (99.99688 to 99.99764 %)
 title: One vCenter and Supervisor that manage three clusters
 domains:
   array: {count: 3}

@@ -15,11 +15,11 @@
 # not take Rancher down as long as one of its three pods and two of its three nodes remain.
 #
 # Answer (95 % intervals of quorate run):
-#   harvester-control-plane: available 99.9999897 % (99.9999884 to 99.9999909 %)
-#   rancher-etcd: available 99.9999530 % (99.9999489 to 99.9999564 %)
-#   rancher: available 99.9999528 % (99.9999486 to 99.9999562 %)
-#   guest-api: available 99.9999561 % (99.9999528 to 99.9999591 %)
-#   guest-workload: available 99.999619 % (99.999574 to 99.999657 %)
+#   harvester-control-plane: available 99.9999889 % (99.9999858 to 99.9999916 %)
+#   rancher-etcd: available 99.999960 % (99.999950 to 99.999967 %)
+#   rancher: available 99.999960 % (99.999950 to 99.999967 %)
+#   guest-api: available 99.999954 % (99.999941 to 99.999962 %)
+#   guest-workload: available 99.99966 % (99.99956 to 99.99973 %)
 title: Rancher in VMs on the Harvester cluster that it manages
 domains:
   rack: {count: 3}

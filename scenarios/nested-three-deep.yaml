@@ -18,10 +18,10 @@
 # pods, lasts about 3 min when the layer below recovers in 2 min.
 #
 # Answer (95 % intervals of quorate run):
-#   servers: available 99.9999942 % (99.9999898 to 99.9999972 %)
-#   platform-etcd: available 99.99836 % (99.99820 to 99.99848 %)
-#   tenant-etcd: available 99.99788 % (99.99768 to 99.99803 %)
-#   application: available 99.99744 % (99.99723 to 99.99760 %)
+#   servers: available 99.9999939 % (99.9999915 to 99.9999959 %)
+#   platform-etcd: available 99.99835 % (99.99820 to 99.99846 %)
+#   tenant-etcd: available 99.99785 % (99.99755 to 99.99801 %)
+#   application: available 99.99742 % (99.99714 to 99.99758 %)
 title: Three nested clusters, from servers to pods
 domains:
   rack: {count: 3}

@@ -9,9 +9,9 @@
 # Result: The databases stall during every log flood, which adds up to hours per year.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.9563 % (99.9541 to 99.9582 %)
-#   worker-capacity: available 99.9300 % (99.9275 to 99.9325 %)
-#   logging: available 99.9580 % (99.9564 to 99.9596 %)
+#   database: available 99.9566 % (99.9546 to 99.9582 %)
+#   worker-capacity: available 99.9311 % (99.9288 to 99.9334 %)
+#   logging: available 99.9582 % (99.9566 to 99.9595 %)
 title: No storage tiering
 domains:
   datastore:

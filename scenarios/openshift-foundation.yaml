@@ -16,10 +16,10 @@
 # sometimes holds more than 55 % of its VMs, and its failure then interrupts the service until they restart.
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.9999909 % (99.9999888 to 99.9999923 %)
-#   hosted-control-plane: available 99.9999905 % (99.9999882 to 99.9999920 %)
-#   database: available 99.9999999 % (99.9999960 to 100.0000000 %)
-#   application-capacity: available 99.9999997 % (99.9999977 to 100.0000000 %)
+#   foundation-management: available 99.9999908 % (99.9999890 to 99.9999923 %)
+#   hosted-control-plane: available 99.9999902 % (99.9999883 to 99.9999916 %)
+#   database: available 99.9999999 % (99.9999962 to 100.0000000 %)
+#   application-capacity: available 99.99991 % (99.99947 to 99.99999 %)
 title: OpenShift Virtualization with a foundation cluster and a workload cluster
 domains:
   # The document's unit of failure is a hall with its power and network. The failure rate is an assumption.

@@ -18,15 +18,15 @@
 # a rack or its switch. The OpenStack control plane is down for only seconds per year.
 #
 # Answer (95 % intervals of quorate run):
-#   small-api: available 99.99847 % (99.99822 to 99.99864 %)
-#   medium-api: available 99.99818 % (99.99791 to 99.99836 %)
-#   large-api: available 99.99818 % (99.99799 to 99.99840 %)
-#   worker-capacity: available 99.99436 % (99.99415 to 99.99459 %)
-#   keystone: available 99.999925 % (99.999918 to 99.999930 %)
-#   nova: available 99.999890 % (99.999875 to 99.999903 %)
-#   neutron: available 99.999890 % (99.999875 to 99.999903 %)
-#   cinder: available 99.999890 % (99.999875 to 99.999903 %)
-#   management-plane: available 99.999890 % (99.999875 to 99.999903 %)
+#   small-api: available 99.99844 % (99.99829 to 99.99859 %)
+#   medium-api: available 99.99830 % (99.99813 to 99.99847 %)
+#   large-api: available 99.99811 % (99.99788 to 99.99827 %)
+#   worker-capacity: available 99.99406 % (99.99384 to 99.99431 %)
+#   keystone: available 99.9999292 % (99.9999237 to 99.9999336 %)
+#   nova: available 99.999881 % (99.999858 to 99.999897 %)
+#   neutron: available 99.999881 % (99.999858 to 99.999897 %)
+#   cinder: available 99.999881 % (99.999858 to 99.999897 %)
+#   management-plane: available 99.999881 % (99.999858 to 99.999897 %)
 title: openCenter reference architecture on OpenStack
 domains:
   feed: {count: 2}

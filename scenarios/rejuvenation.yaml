@@ -17,16 +17,16 @@
 # (`guests-too-often`) is worse than no rejuvenation at all (`never`).
 #
 # Answer (95 % intervals of quorate run):
-#   guest: available 99.718 % (99.705 to 99.730 %)
-#     infrastructure only 99.853 % (99.841 to 99.864 %)
-#   warm/guest: available 99.719 % (99.706 to 99.730 %)
-#     infrastructure only 99.858 % (99.847 to 99.868 %)
-#   migrate/guest: available 99.743 % (99.731 to 99.753 %)
-#     infrastructure only 99.882 % (99.872 to 99.890 %)
-#   guests-too-often/guest: available 99.546 % (99.528 to 99.563 %)
-#     infrastructure only 99.859 % (99.843 to 99.875 %)
-#   never/guest: available 99.581 % (99.563 to 99.598 %)
-#     infrastructure only 99.823 % (99.808 to 99.836 %)
+#   guest: available 99.719 % (99.706 to 99.731 %)
+#     infrastructure only 99.854 % (99.843 to 99.864 %)
+#   warm/guest: available 99.720 % (99.708 to 99.732 %)
+#     infrastructure only 99.860 % (99.849 to 99.870 %)
+#   migrate/guest: available 99.743 % (99.732 to 99.753 %)
+#     infrastructure only 99.883 % (99.873 to 99.891 %)
+#   guests-too-often/guest: available 99.546 % (99.529 to 99.563 %)
+#     infrastructure only 99.860 % (99.843 to 99.875 %)
+#   never/guest: available 99.577 % (99.561 to 99.592 %)
+#     infrastructure only 99.817 % (99.804 to 99.829 %)
 title: Rejuvenation of a hypervisor and its guest
 clusters:
   prod:

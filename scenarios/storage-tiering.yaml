@@ -10,8 +10,8 @@
 # the logging service is about the same.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.99861 % (99.99853 to 99.99869 %)
-#   worker-capacity: available 99.99783 % (99.99772 to 99.99794 %)
+#   database: available 99.99858 % (99.99849 to 99.99867 %)
+#   worker-capacity: available 99.99783 % (99.99771 to 99.99793 %)
 #   logging: available 99.957 % (99.949 to 99.964 %)
 title: Storage tiering
 # The databases are on NVMe and the logs are on bulk disks. The logs can still fill their own datastore.

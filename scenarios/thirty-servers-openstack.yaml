@@ -13,19 +13,19 @@
 # is rare, and adds about 30 min of downtime per year.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.9915 % (99.9893 to 99.9931 %)
-#   staging-api: available 99.99718 % (99.99698 to 99.99738 %)
-#   prod-api: available 99.99719 % (99.99698 to 99.99740 %)
-#   ml-api: available 99.99715 % (99.99685 to 99.99739 %)
-#   data-api: available 99.99704 % (99.99684 to 99.99725 %)
-#   prod-workers: available 99.9930 % (99.9906 to 99.9940 %)
-#   ml-workers: available 99.99247 % (99.99219 to 99.99276 %)
-#   data-workers: available 99.99273 % (99.99244 to 99.99303 %)
-#   keystone: available 99.999927 % (99.999921 to 99.999934 %)
-#   nova: available 99.999893 % (99.999874 to 99.999908 %)
-#   neutron: available 99.999893 % (99.999874 to 99.999908 %)
-#   cinder: available 99.999893 % (99.999874 to 99.999908 %)
-#   management-plane: available 99.999893 % (99.999874 to 99.999908 %)
+#   dev-api: available 99.9920 % (99.9898 to 99.9936 %)
+#   staging-api: available 99.99714 % (99.99692 to 99.99733 %)
+#   prod-api: available 99.99707 % (99.99685 to 99.99726 %)
+#   ml-api: available 99.99716 % (99.99695 to 99.99733 %)
+#   data-api: available 99.99699 % (99.99677 to 99.99720 %)
+#   prod-workers: available 99.9927 % (99.9850 to 99.9936 %)
+#   ml-workers: available 99.99254 % (99.99229 to 99.99277 %)
+#   data-workers: available 99.99264 % (99.99240 to 99.99288 %)
+#   keystone: available 99.999929 % (99.999920 to 99.999938 %)
+#   nova: available 99.999886 % (99.999863 to 99.999904 %)
+#   neutron: available 99.999886 % (99.999863 to 99.999904 %)
+#   cinder: available 99.999886 % (99.999863 to 99.999904 %)
+#   management-plane: available 99.999886 % (99.999863 to 99.999904 %)
 title: Five clusters on 30 servers with OpenStack
 domains:
   feed: {count: 2}

@@ -11,16 +11,16 @@
 # otherwise because of switch failures. Patching and rebalancing are automatic.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.99728 % (99.99713 to 99.99739 %)
-#   staging-api: available 99.99791 % (99.99784 to 99.99798 %)
-#   prod-api: available 99.99787 % (99.99779 to 99.99794 %)
-#   ml-api: available 99.99786 % (99.99779 to 99.99793 %)
-#   data-api: available 99.99787 % (99.99779 to 99.99795 %)
-#   prod-workers: available 99.99618 % (99.99609 to 99.99626 %)
-#   ml-workers: available 99.99539 % (99.99531 to 99.99548 %)
-#   data-workers: available 99.99532 % (99.99521 to 99.99542 %)
-#   supervisor: available 99.99630 % (99.99619 to 99.99642 %)
-#   management-plane: available 99.99703 % (99.99690 to 99.99714 %)
+#   dev-api: available 99.99731 % (99.99720 to 99.99741 %)
+#   staging-api: available 99.99787 % (99.99782 to 99.99793 %)
+#   prod-api: available 99.99783 % (99.99774 to 99.99791 %)
+#   ml-api: available 99.99786 % (99.99778 to 99.99792 %)
+#   data-api: available 99.99783 % (99.99773 to 99.99790 %)
+#   prod-workers: available 99.99612 % (99.99604 to 99.99621 %)
+#   ml-workers: available 99.99533 % (99.99524 to 99.99541 %)
+#   data-workers: available 99.99530 % (99.99519 to 99.99541 %)
+#   supervisor: available 99.99620 % (99.99605 to 99.99632 %)
+#   management-plane: available 99.99693 % (99.99678 to 99.99704 %)
 title: Five clusters on 30 servers with vSphere
 domains:
   feed: {count: 2}

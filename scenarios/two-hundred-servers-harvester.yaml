@@ -14,18 +14,18 @@
 # control planes to operate, but the loss of one affects 25 hosts rather than 200.
 #
 # Answer (95 % intervals of quorate run):
-#   h1-management: available 99.9999854 % (99.9999805 to 99.9999887 %)
-#   h2-management: available 99.999984 % (99.999978 to 99.999988 %)
-#   h3-management: available 99.9999881 % (99.9999846 to 99.9999907 %)
-#   h4-management: available 99.9999893 % (99.9999856 to 99.9999920 %)
-#   h5-management: available 99.9999902 % (99.9999856 to 99.9999929 %)
-#   h6-management: available 99.9999861 % (99.9999823 to 99.9999890 %)
-#   h7-management: available 99.9999885 % (99.9999839 to 99.9999912 %)
-#   h8-management: available 99.9999875 % (99.9999831 to 99.9999900 %)
-#   kubernetes-api: available 99.999954 % (99.999932 to 99.999965 %)
-#   every-kubernetes-api: available 99.999687 % (99.999637 to 99.999718 %)
-#   worker-capacity: available 99.999978 % (99.999955 to 99.999980 %)
-#   management-plane: available 99.999902 % (99.999861 to 99.999917 %)
+#   h1-management: available 99.9999880 % (99.9999844 to 99.9999910 %)
+#   h2-management: available 99.9999867 % (99.9999823 to 99.9999900 %)
+#   h3-management: available 99.9999894 % (99.9999860 to 99.9999917 %)
+#   h4-management: available 99.9999894 % (99.9999860 to 99.9999915 %)
+#   h5-management: available 99.9999901 % (99.9999860 to 99.9999925 %)
+#   h6-management: available 99.9999877 % (99.9999832 to 99.9999906 %)
+#   h7-management: available 99.9999886 % (99.9999845 to 99.9999911 %)
+#   h8-management: available 99.999981 % (99.999933 to 99.999991 %)
+#   kubernetes-api: available 99.999953 % (99.999900 to 99.999964 %)
+#   every-kubernetes-api: available 99.999708 % (99.999668 to 99.999735 %)
+#   worker-capacity: available 99.999977 % (99.999944 to 99.999979 %)
+#   management-plane: available 99.999905 % (99.999869 to 99.999923 %)
 title: Two hundred servers on Harvester
 domains:
   feed: {count: 2}

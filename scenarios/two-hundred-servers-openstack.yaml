@@ -11,14 +11,14 @@
 # because two of its members share a rack. The region's control plane is down for seconds per year.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99787 % (99.99734 to 99.99814 %)
-#   every-kubernetes-api: available 99.9929 % (99.9918 to 99.9937 %)
-#   worker-capacity: available 99.99739 % (99.99724 to 99.99752 %)
-#   keystone: available 99.9999284 % (99.9999247 to 99.9999315 %)
-#   nova: available 99.999889 % (99.999883 to 99.999896 %)
-#   neutron: available 99.999889 % (99.999883 to 99.999896 %)
-#   cinder: available 99.999889 % (99.999883 to 99.999896 %)
-#   management-plane: available 99.999889 % (99.999883 to 99.999896 %)
+#   kubernetes-api: available 99.99801 % (99.99776 to 99.99821 %)
+#   every-kubernetes-api: available 99.9922 % (99.9913 to 99.9928 %)
+#   worker-capacity: available 99.99741 % (99.99727 to 99.99753 %)
+#   keystone: available 99.999925 % (99.999919 to 99.999932 %)
+#   nova: available 99.999880 % (99.999866 to 99.999893 %)
+#   neutron: available 99.999880 % (99.999866 to 99.999893 %)
+#   cinder: available 99.999880 % (99.999866 to 99.999893 %)
+#   management-plane: available 99.999879 % (99.999866 to 99.999893 %)
 title: Two hundred servers on OpenStack
 domains:
   feed: {count: 2}

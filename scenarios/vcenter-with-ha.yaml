@@ -12,9 +12,9 @@
 # factor of about 300, compared with no high availability.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.9999990 % (99.9999977 to 99.9999991 %)
-#   worker-capacity: available, no outage seen (90.5 to 100.0 %)
-#   management-plane: available 99.99973 % (99.99953 to 99.99982 %)
+#   kubernetes-api: available 99.9999990 % (99.9999976 to 99.9999991 %)
+#   worker-capacity: available 100.00000000 % (99.99999980 to 100.00000000 %)
+#   management-plane: available 99.99983 % (99.99952 to 99.99988 %)
 title: vCenter with high availability
 people:
   engineers: {count: 2}

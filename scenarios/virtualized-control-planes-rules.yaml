@@ -21,11 +21,11 @@
 # - `pinned` keeps the members apart, and lets each migrate within its rack. It loses about a second a year.
 #
 # Answer (95 % intervals of quorate run):
-#   required-api: available 99.9999978 % (99.9999940 to 99.9999982 %)
-#   preferred-api: available 99.999904 % (99.999861 to 99.999931 %)
-#   spread-api: available 99.99983 % (99.99974 to 99.99989 %)
-#   pinned-api: available 99.9999973 % (99.9999900 to 99.9999980 %)
-#   hosting-management: available 99.9999900 % (99.9999873 to 99.9999919 %)
+#   required-api: available 99.9999977 % (99.9999939 to 99.9999982 %)
+#   preferred-api: available 99.99990 % (99.99982 to 99.99993 %)
+#   spread-api: available 99.99985 % (99.99976 to 99.99990 %)
+#   pinned-api: available 99.9999981 % (99.9999943 to 99.9999984 %)
+#   hosting-management: available 99.9999889 % (99.9999858 to 99.9999912 %)
 title: Required and preferred anti-affinity, and topology spread
 domains:
   rack: {count: 3}

@@ -14,12 +14,12 @@
 # about a fifth of each API's downtime. The shared storage array causes the rest.
 #
 # Answer (95 % intervals of quorate run):
-#   api-a: available 99.99810 % (99.99798 to 99.99821 %)
-#   api-b: available 99.99806 % (99.99792 to 99.99819 %)
-#   api-c: available 99.99811 % (99.99799 to 99.99824 %)
-#   api-d: available 99.99808 % (99.99790 to 99.99823 %)
-#   all-apis: available 99.99693 % (99.99677 to 99.99713 %)
-#   hosting-management: available 99.9999903 % (99.9999866 to 99.9999923 %)
+#   api-a: available 99.99801 % (99.99784 to 99.99818 %)
+#   api-b: available 99.99808 % (99.99790 to 99.99826 %)
+#   api-c: available 99.99802 % (99.99783 to 99.99817 %)
+#   api-d: available 99.99802 % (99.99774 to 99.99822 %)
+#   all-apis: available 99.99691 % (99.99667 to 99.99715 %)
+#   hosting-management: available 99.9999888 % (99.9999852 to 99.9999915 %)
 title: Control plane VMs of four clusters on one hosting cluster
 domains:
   rack: {count: 3}
