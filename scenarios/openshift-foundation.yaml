@@ -12,7 +12,7 @@
 #
 # Question: How available are the control plane and the workloads when the workloads span only two halls?
 #
-# Result: Every service is down for at most seconds per year. No rule spreads the application, so a hall
+# Result: Every service is down for under a minute per year. No rule spreads the application, so a hall
 # sometimes holds more than 55 % of its VMs, and its failure then interrupts the service until they restart.
 #
 # Answer (95 % intervals of quorate run):

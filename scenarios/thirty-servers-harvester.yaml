@@ -7,7 +7,7 @@
 # the first three clusters 3, 5 and 9 nodes, and the sizes of the other two are assumptions. The other
 # thirty-servers-*.yaml scenarios model the alternatives.
 #
-# Result: Each API is down for 16 to 19 min per year, about 5 min more than on vSphere, and there are no
+# Result: Each API is down for 16 to 21 min per year, about 5 min more than on vSphere, and there are no
 # license fees. The downtime comes from outages of the Longhorn software, after which every VM must be reset.
 # There are also more frequent, short outages, because a server failure pauses every volume with a replica on
 # that server for 8 s.

@@ -8,8 +8,8 @@
 # mistake "Skipping HA for vCenter/Keystone" from "Module 5.1: Private Cloud Platforms". In
 # same-workload.yaml, vSphere HA restarts a single vCenter VM.
 #
-# Result: A failover causes about 3 min of downtime roughly every other year. That reduces downtime by a
-# factor of about 300, compared with no high availability.
+# Result: A failover causes about 3 min of downtime every two or three years. That reduces downtime by a
+# factor of several hundred, compared with no high availability.
 #
 # Answer (95 % intervals of quorate run):
 #   kubernetes-api: available 99.9999990 % (99.9999976 to 99.9999991 %)
