@@ -1,11 +1,14 @@
 /**
  * Runs nested clusters on several platforms with frequent failures. All invariants must hold after every
  * event; for example, a nested host is up only while its instance runs. The outer cluster must also behave
- * exactly as it does without the inner clusters, provided that those have their own responders.
+ * exactly as it does without the inner clusters, provided that those have their own responders. The exception
+ * is a VM that is a nested host: the two are one machine, so a crash or a reset of that host stops the VM.
  */
 import { describe, expect } from "vitest";
 import { fixed } from "../../../src/kernel/distributions.ts";
 import type { Model } from "../../../src/model/model.ts";
+import { causeNames } from "../../../src/model/parts.ts";
+import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { simulate } from "../../support/simulate.ts";
 
@@ -76,20 +79,36 @@ const withOwnResponders = (model: Model): Model => ({
   ),
 });
 
+/** Returns the start and the end of each outage of `service`. */
+function outagesOf({ outages }, service) {
+  return Array.from(outages.start_s, (start, row) => [start, start + outages.duration_s[row]]).filter(
+    (_, row) => outages.service[row] === service,
+  );
+}
+
 describe.each(PLATFORMS)("in an outer cluster on %s", (outer) => {
   const alone = simulate(site(outer), REPLICATIONS, { checked: true });
 
   nightlyTest.each(["vsphere", "openshift", "proxmox"])(
-    "a nested %s cluster keeps all invariants and does not change the outer cluster's outages",
+    "a nested %s cluster keeps all invariants and stops only its own VMs in the outer cluster",
     (inner) => {
       const both = simulate(site(outer, inner), REPLICATIONS, { checked: true, change: withOwnResponders });
-      const outages = ({ outages: { service, replication, start_s, duration_s } }: typeof both) =>
-        Array.from(service, (which, row) => [which, replication[row], start_s[row], duration_s[row]])
-          .filter(([which]) => which < 3)
-          .sort((a, b) => a[0] - b[0] || a[1] - b[1] || a[2] - b[2]);
-      expect(outages(both)).toEqual(outages(alone));
+      const [BOTTOM, NODES, OTHERS] = [0, 1, 2];
+      for (const service of [BOTTOM, OTHERS])
+        expect(outagesOf(both, service)).toEqual(outagesOf(alone, service));
+      const uncovered = outagesOf(alone, NODES).filter(
+        ([start, end]) => !outagesOf(both, NODES).some(([from, to]) => from <= start && end <= to + 1e-6),
+      );
+      expect(uncovered).toEqual([]);
+      // Proxmox VE also resets a host that loses its quorum, whatever the root cause is.
+      const causes = causeNames(compile(parseScenario(site(outer, inner), "site.yaml")));
+      const known = new Set(alone.outages.start_s);
+      const added = [...both.outages.cause].filter(
+        (_, row) => both.outages.service[row] === NODES && !known.has(both.outages.start_s[row]),
+      );
+      if (inner !== "proxmox") expect(added.filter((cause) => causes[cause] !== "host kernel")).toEqual([]);
       const inside = [...both.outages.service].filter((service) => service >= 3).length;
-      expect(outages(alone).length).toBeGreaterThan(10);
+      expect(alone.outages.service.length).toBeGreaterThan(10);
       expect(inside).toBeGreaterThan(10);
     },
   );
