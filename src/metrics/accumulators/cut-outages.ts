@@ -1,6 +1,7 @@
 /**
- * Detects outages that are long compared with the observed time. One that is in progress when that time begins
- * counts as a further, shorter outage, which raises the rate by the ratio of the mean length to that time.
+ * Detects outages that are long compared with the observed time. One that is in progress when that time
+ * begins counts as a further, shorter outage, which raises the rate by the ratio of the mean length to that
+ * time.
  */
 
 /** The share of the observed time from which the length of outages distorts their rate by 5 to 10 %. */
