@@ -27,7 +27,7 @@ import {
   STORAGE_PHASE,
 } from "./phases.ts";
 import { type DownReasonRecords, NOT_BLOCKED } from "./reasons.ts";
-import { STORAGE_STALL_EFFECTS, UNREACHABLE_EFFECTS } from "./shortfalls.ts";
+import { type RequirementShortfall, STORAGE_STALL_EFFECTS, UNREACHABLE_EFFECTS } from "./shortfalls.ts";
 import type { ServiceRequirementCache } from "./terms.ts";
 import { VolumeBlockers } from "./volume-blockers.ts";
 import { VoteBlockers } from "./vote-blockers.ts";
@@ -304,7 +304,15 @@ export class BlockerLists {
       return;
     }
     const any = stack.open();
+    const listed = new Set<RequirementShortfall>();
     for (const host of this.model.clusters[cluster].hosts) {
+      if (reasons.up[host] === 1 && !reasons.isAnyFailed(reasons.stalledBy, host)) {
+        if (!reasons.isStalled(host)) continue;
+        // Hosts that only lack the same domains would all come back together, so one stands for the others.
+        const shortfall = reasons.shortfallOf(host);
+        if (listed.has(shortfall)) continue;
+        listed.add(shortfall);
+      }
       const all = stack.open();
       this.addIfDown(host);
       if (reasons.isStalled(host)) stack.add(NODE, this.firstStall + host);
