@@ -1,18 +1,19 @@
 /**
- * Measures the CPU time of studies against release 0.7.0, and how well a sweep could use many workers.
+ * Measures the CPU time of studies against earlier releases, and how well a sweep could use many workers.
  *
  * Run: npm run bench -- studies, or node dist/bench/studies.js [ROW ...]
  */
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { checkoutBefore } from "./answers/before.ts";
+import { type Baseline, checkoutBefore } from "./answers/before.ts";
 import { printTable } from "./measure.ts";
 import { type LoggedCommand, runLogged } from "./phases/command.ts";
 import { computedSeconds } from "./phases/speedup.ts";
 
 const scratch = mkdtempSync(join(tmpdir(), "quorate-bench-"));
 const rows = [["work", "CPU s", "MB", "ratio", "target"]];
+const LAYOUTS = ["one-room.yaml", "two-rooms.yaml", "three-rooms.yaml"];
 const PLATFORMS = ["--set", "clusters.prod.platform=vsphere,openstack,kubevirt"];
 
 function measure(args: readonly string[], folder: string, checkout?: string): LoggedCommand {
@@ -28,15 +29,25 @@ function addRow(
   rows.push([name, cpuSeconds.toFixed(1), peakMegabytes.toFixed(0), ratio.toPrecision(3), String(target)]);
 }
 
-function againstBefore(name: string, args: readonly string[], target: number): LoggedCommand {
-  const [now, before] = [measure(args, name), measure(args, `${name}-before`, checkoutBefore("0.7.0"))];
+function againstBefore(
+  name: string,
+  args: readonly string[],
+  target: number,
+  baseline: Baseline = "0.7.0",
+): LoggedCommand {
+  const [now, before] = [measure(args, name), measure(args, `${name}-before`, checkoutBefore(baseline))];
   addRow(name, now, now.cpuSeconds / before.cpuSeconds, target);
   return now;
 }
 
 const ROWS: Readonly<Record<string, () => void>> = {
+  readme: () => {
+    const files = LAYOUTS.map((file) => resolve("scenarios", file));
+    const args = ["sweep", ...files, "--set", "translate=vsphere,openstack,kubevirt"];
+    againstBefore("readme", args, 1.1, "0.9.0");
+  },
   layouts: () => {
-    const args = ["sweep", "one-room.yaml", "two-rooms.yaml", "three-rooms.yaml", ...PLATFORMS];
+    const args = ["sweep", ...LAYOUTS, ...PLATFORMS];
     const first = againstBefore("layouts", args, 0.6);
     const same = measure(args, "layouts");
     addRow("none edited", same, same.cpuSeconds / first.cpuSeconds, 0.1);
@@ -74,7 +85,8 @@ const ROWS: Readonly<Record<string, () => void>> = {
 };
 
 try {
-  cpSync("scenarios", scratch, { recursive: true });
+  // Today's scenarios have keys that the baseline cannot read.
+  cpSync(join(checkoutBefore("0.7.0"), "scenarios"), scratch, { recursive: true });
   for (const name of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(ROWS)) ROWS[name]();
 } finally {
   rmSync(scratch, { recursive: true });
