@@ -70,7 +70,9 @@ export class SiteReachability {
   }
 
   get isPartitioned(): boolean {
-    return this.cutFrom.some((sites) => sites !== 0);
+    // A pause of the storage asks once per instance, and V8 does not inline `some` on typed arrays.
+    for (let site = 0; site < this.cutFrom.length; site++) if (this.cutFrom[site] !== 0) return true;
+    return false;
   }
 
   domainChanged(domain: number): void {
