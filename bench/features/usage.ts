@@ -7,7 +7,8 @@ export interface Usage {
   readonly peakBytes: number;
 }
 
-export const TIME_LIMIT_S = 300;
+/** The limit exceeds the target of the slowest row, `advise`, whose usual input takes about 35 s. */
+export const TIME_LIMIT_S = 600;
 
 /** The exit codes of a complete command. The second reports a missed SLO or a failed check. */
 const COMPLETE: readonly (number | null)[] = [0, 99];
