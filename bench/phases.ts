@@ -35,7 +35,9 @@ try {
     const percents = [...PHASES.map((phase) => phases.get(phase) ?? 0), serial].map((share) =>
       (100 * share).toFixed(0),
     );
-    rows.push([name, one.seconds.toFixed(1), ...percents, (one.seconds / two.seconds).toFixed(2)]);
+    const row = [name, one.seconds.toFixed(1), ...percents, (one.seconds / two.seconds).toFixed(2)];
+    console.log(row.join("  "));
+    rows.push(row);
   }
 } finally {
   rmSync(scratch, { recursive: true });
