@@ -18,7 +18,8 @@ export class DesignSimulators {
   readonly design: WorkerDesign;
   #plain: Simulation | undefined;
   #branching: BranchingSimulation | undefined;
-  #unsettled: BranchingSimulation | undefined;
+  /** The simulations of the pilot and the probes, by settling time. They are released when the run begins. */
+  readonly #tuning = new Map<number, BranchingSimulation>();
   #sampled: ParameterSampleSimulator | undefined;
 
   constructor(design: WorkerDesign) {
@@ -39,19 +40,12 @@ export class DesignSimulators {
     return runReplicationTask(() => this.#simulatorFor(task, Sampler), task);
   }
 
-  #simulatorFor(
-    { plan, seed, isTuning }: ReplicationTask,
-    Sampler?: typeof ParameterSampleSimulator,
-  ): Simulator {
+  #simulatorFor(task: ReplicationTask, Sampler?: typeof ParameterSampleSimulator): Simulator {
+    if (task.isTuning) return this.#tuningFor(task);
+    this.#tuning.clear();
     const { migrations, faultless = [] } = this.design;
     const model = withSettledPlacements(this.design.model);
-    // An unlucky placement must stay as it was drawn, and a probe needs only two paths that start alike.
-    if (model.start.settling && (plan?.probe !== undefined || seed === PLACEMENT_SEARCH_SEED)) {
-      this.#unsettled ??= new BranchingSimulation(withSettling(model, 0), { migrations });
-      return this.#unsettled;
-    }
-    // The pilot tunes importance sampling with all uncertain parameters at their medians.
-    if (model.unknowns !== undefined && !isTuning) {
+    if (model.unknowns !== undefined) {
       if (Sampler === undefined)
         throw new Error("the parameter sampler was not loaded for a model with uncertain parameters");
       this.#sampled ??= new Sampler(model, { migrations }, (sample) =>
@@ -59,8 +53,21 @@ export class DesignSimulators {
       );
       return this.#sampled;
     }
-    if (plan !== undefined) return this.branching;
+    if (task.plan !== undefined) return this.branching;
     this.#plain ??= new Simulation(model, { migrations });
     return this.#plain;
+  }
+
+  /** Tuning keeps uncertain parameters at their medians. It reads no causes, so it attributes no outage. */
+  #tuningFor({ plan, seed }: ReplicationTask): Simulator {
+    const model = withSettledPlacements(this.design.model);
+    // An unlucky placement must stay as it was drawn, and a probe needs only two paths that start alike.
+    const isUnsettled = plan?.probe !== undefined || seed === PLACEMENT_SEARCH_SEED;
+    const settling = isUnsettled ? 0 : (model.start.settling ?? 0);
+    const simulation =
+      this.#tuning.get(settling) ??
+      new BranchingSimulation(withSettling({ ...model, isMetricsOnly: true }, settling));
+    this.#tuning.set(settling, simulation);
+    return simulation;
   }
 }

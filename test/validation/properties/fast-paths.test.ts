@@ -20,10 +20,15 @@ import { StorageReplicaTracker } from "../../../src/engine/mechanisms/storage/re
 import { initialBranchPlan } from "../../../src/engine/rare-events/branching/branch-plan.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching/branching-simulation.ts";
 import { RelevanceTracker } from "../../../src/engine/rare-events/branching/relevance/tracker.ts";
+import { withSettledPlacements } from "../../../src/engine/settling/settling.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
+import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
+import { OUTAGES_TABLE, REPLICATIONS_TABLE } from "../../../src/tables/tables.ts";
+import { DesignSimulators } from "../../../workers/simulators.ts";
+import { runReplicationTask } from "../../../workers/task.ts";
 import { withFailures } from "../../regression/stored-answers/result-digest.ts";
 import { cases } from "../../support/cases.ts";
 import { modelFor, rowsOf, simulate } from "../../support/simulate.ts";
@@ -73,6 +78,30 @@ test("the sole-cause fast path attributes outages exactly as walking the whole f
     }),
     { seed: 20261225, numRuns: cases(8) },
   );
+  expect(outages).toBeGreaterThan(50);
+});
+
+test("a pilot attributes no outage, and has the statistics of a simulation that does", async () => {
+  const sites = await fc.sample(withAllCauses, { seed: 20270108, numRuns: cases(8) });
+  let outages = 0;
+  for (const model of sites.flatMap((site) => simulationOf(site)?.context.model ?? [])) {
+    const simulation = new BranchingSimulation(withSettledPlacements(model));
+    const plan = initialBranchPlan(simulation.classes, model);
+    const task = { seed: "1", from: 0, to: 1, plan, isTuning: true };
+    const attribute = vi.spyOn(OutageAttribution.prototype, "settleAround");
+    const quick = new DesignSimulators({ model }).run(task).value;
+    expect(attribute).not.toHaveBeenCalled();
+    attribute.mockRestore();
+    const full = runReplicationTask(() => simulation, task).value;
+    const readOf = ({ batches, pilotStatistics }) => {
+      const [outage, totals] = [OUTAGES_TABLE, REPLICATIONS_TABLE].map(
+        (table) => taskRowsForTable(batches, table).columns,
+      );
+      return [outage.service, outage.weight, outage.duration_s, totals.degraded_s, pilotStatistics];
+    };
+    expect(readOf(quick)).toEqual(readOf(full));
+    outages += readOf(quick)[0].length;
+  }
   expect(outages).toBeGreaterThan(50);
 });
 
