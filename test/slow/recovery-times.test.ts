@@ -190,7 +190,10 @@ function longLived({ platform, recovery, cluster }: RecoveryCase): Model {
         recovery,
         management: "manager",
         rebalancing: "none",
-        ...(["harvester", "nutanix"].includes(platform) && { storage: "shared" }),
+        // A stated volume would make a rescheduled pod wait for responders.
+        ...(["harvester", "nutanix"].includes(platform) && {
+          storage: recovery === "reschedule" ? "empty" : "shared",
+        }),
         hosts: { dying: { ...LARGE, count: 3, failures: { crash } }, steady: { ...LARGE, count: 2 } },
         instances: { vm: { cpu: 1, memory: "1GiB", demand: "0%", in: "dying" } },
         ...cluster,

@@ -159,6 +159,7 @@ describe("the mean time to data loss", () => {
     "matches the closed form for two copies with a wait of %i h and a rebuild of %i h onto a host that may fail too",
     (wait, copy) => {
       const store = {
+        rebuildAfter: `${wait}h`,
         rebuildAfterDiskLoss: `${wait}h`,
         rebuildBandwidth: `${900_000 / (copy * HOUR)}MB/s`,
       };
