@@ -291,7 +291,7 @@ export class BranchingSimulation {
   private follow(depth: number, until = this.model.horizon): number {
     let events = 0;
     while (this.wantedPath === undefined) {
-      if (this.isBudgetSpent()) this.clocks.stopBranching();
+      if (this.budget.isSpent(this.cost, this.nominalEvents)) this.clocks.stopBranching();
       const more = this.simulation.advance(until);
       events += more;
       this.events += more;
@@ -322,14 +322,13 @@ export class BranchingSimulation {
     return this.events + STATE_COPY_COST_IN_EVENTS * this.branches;
   }
 
-  private isBudgetSpent(): boolean {
-    return this.clocks.rule.isBudgetSpent || this.budget.isSpent(this.cost, this.nominalEvents);
-  }
-
   private branchOff(depth: number, start: BranchStart): void {
     const weight = start.weight * this.sources.hazardRatio(start.source);
     if (weight === 0) return;
-    if (depth === 0) this.lookAhead?.leaveNominalPath();
+    if (depth === 0) {
+      this.lookAhead?.leaveNominalPath();
+      this.budget.beginTree(this.cost);
+    }
     let leftover: ResidualDegradation | undefined;
     this.simulation.withRollback(() => {
       this.branch(depth + 1, start, weight);
@@ -337,6 +336,10 @@ export class BranchingSimulation {
     });
     if (leftover !== undefined) this.lookAhead?.checkParent(leftover);
     this.clocks.clearPending();
+    if (depth > 0) return;
+    this.budget.endTree();
+    // The rollback has restored the nominal path's own timers, so it can branch again.
+    this.clocks.rule.isBudgetSpent = this.budget.isExhausted;
   }
 
   private branch(depth: number, start: BranchStart, weight: number): void {

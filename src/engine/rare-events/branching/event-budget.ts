@@ -10,8 +10,15 @@ const EVENT_LIMIT = { base: 500_000, perNominalEvent: 10 };
  * are thinned so that they use the share `to` by the horizon.
  */
 const PACING = { from: 0.25, to: 0.8 };
+/**
+ * The share of the limit that one tree may use: a branch of the nominal path with all its nested branches. A
+ * state that the pilot hardly saw has high frequencies, so a branch that stays in it starts a burst.
+ */
+const TREE_SHARE_MAX = 0.5;
 
 export class EventBudget {
+  /** Whether the replication has used the whole limit. It then starts no more branches. */
+  isExhausted = false;
   /** The factor on all planned frequencies with which the budget lasts until the horizon. */
   pace = 1;
   private readonly start: number;
@@ -19,6 +26,8 @@ export class EventBudget {
   /** The use of the budget at the latest call of `adaptPace`, and what it would be without thinning. */
   private used = 0;
   private unthinned = 0;
+  /** The events before the current tree, or Infinity on the nominal path. */
+  private beforeTree = Infinity;
 
   /** Branches can start from the time `start` until `horizon`. */
   constructor(start: number, horizon: number) {
@@ -26,9 +35,22 @@ export class EventBudget {
     this.horizon = horizon;
   }
 
-  /** `events` includes the `nominalEvents` and the cost of copying the state. */
+  beginTree(events: number): void {
+    this.beforeTree = events;
+  }
+
+  endTree(): void {
+    this.beforeTree = Infinity;
+  }
+
+  /**
+   * Returns whether the current path must start no more branches. `events` includes the `nominalEvents` and
+   * the cost of copying the state.
+   */
   isSpent(events: number, nominalEvents: number): boolean {
-    return usedBy(events, nominalEvents) > EVENT_LIMIT.base;
+    const limit = EVENT_LIMIT.base + EVENT_LIMIT.perNominalEvent * nominalEvents;
+    this.isExhausted ||= events > limit;
+    return this.isExhausted || events - this.beforeTree > TREE_SHARE_MAX * limit;
   }
 
   /**
@@ -36,7 +58,7 @@ export class EventBudget {
    * leave the rest of the time to chance, and so lose its rare outages in nearly every replication.
    */
   adaptPace(events: number, nominalEvents: number, now: number): boolean {
-    const used = usedBy(events, nominalEvents);
+    const used = events - EVENT_LIMIT.perNominalEvent * nominalEvents;
     this.unthinned += (used - this.used) / this.pace;
     this.used = used;
     const before = this.pace;
@@ -46,8 +68,4 @@ export class EventBudget {
     this.pace = needed > left ? left / needed : 1;
     return this.pace !== before;
   }
-}
-
-function usedBy(events: number, nominalEvents: number): number {
-  return events - EVENT_LIMIT.perNominalEvent * nominalEvents;
 }

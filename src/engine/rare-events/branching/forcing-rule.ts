@@ -27,7 +27,7 @@ interface PickedFailure {
 
 export class ForcingRule {
   plan: BranchPlan;
-  /** Whether the replication has used up its budget of events, so that it starts no more branches. */
+  /** Whether the current path may start no more branches (see `EventBudget.isSpent`). */
   isBudgetSpent = false;
   /** See `EventBudget.pace`. */
   pace = 1;
