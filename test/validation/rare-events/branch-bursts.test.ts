@@ -1,14 +1,16 @@
-/** Checks that a burst of nested branches neither ends the importance sampling of a year, nor biases it. */
-import { expect, test } from "vitest";
+/** Checks that costly branches neither end the importance sampling of a year, nor bias it. */
+import { expect, onTestFinished, test, vi } from "vitest";
 import { STATE_COPY_COST_IN_EVENTS } from "../../../src/engine/rare-events/branching/branch-plan.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching/branching-simulation.ts";
 import { cellsPerLevel } from "../../../src/engine/rare-events/branching/cells.ts";
+import { EventBudget } from "../../../src/engine/rare-events/branching/event-budget.ts";
 import { FIRST_FAILURE_STRATUM } from "../../../src/engine/rare-events/branching/strata.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { DAY, YEAR } from "../../../src/text/units.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 
 const SCENARIO = `
+warmUp: 0s
 domains:
   room: {failures: {from: none, fire: {mtbf: 10y, repair: 1h}}}
   rack: {failures: {from: none, flood: {mtbf: 1000y, repair: 30d}}}
@@ -42,8 +44,30 @@ test("after a burst, the nominal path branches until the horizon, and the estima
     const events = simulation.run("1", replication, { classes, frequencies });
     simulation.take();
     expect(events + STATE_COPY_COST_IN_EVENTS * branches).toBeGreaterThan(200_000);
-    expect(last).toBeGreaterThan(355 * DAY);
+    expect(last).toBeGreaterThan(363 * DAY);
     return simulation.takePilotStatistics().totals[0];
   });
   expectMean(downtimes, EXACT);
+});
+
+test("a pace that falls after a branch does not bias the class of that branch", () => {
+  const adaptPace = vi.spyOn(EventBudget.prototype, "adaptPace").mockImplementation(function () {
+    this.pace = 0.1;
+    return true;
+  });
+  onTestFinished(() => adaptPace.mockRestore());
+  const simulation = new BranchingSimulation(compile(parseScenario(SCENARIO, "test.yaml")));
+  const classes = simulation.classes.map(({ name }) => name);
+  const frequencies = new Float64Array(cellsPerLevel({ classes: classes.length }));
+  frequencies[0] = 20 / YEAR;
+  let branches = 0;
+  simulation.onBranch = () => branches++;
+  const downtimes = Array.from({ length: 2000 }, (_, replication) => {
+    simulation.run("1", replication, { classes, frequencies });
+    simulation.take();
+    return simulation.takePilotStatistics().totals[0];
+  });
+  expectMean(downtimes, EXACT, 0.01);
+  // The first step keeps its length of a twentieth of the year, and the others have two branches a year.
+  expect(branches / downtimes.length).toBeCloseTo(1 + 2 * 0.95, 1);
 });

@@ -227,7 +227,7 @@ export class BranchScheduler extends Listener {
   begin(plan: BranchPlan): void {
     this.rule.plan = plan;
     this.rule.isBudgetSpent = false;
-    this.rule.pace = 1;
+    this.countdowns.setPace(1);
     this.failedClasses.clear();
     this.clearPending();
     this.restartCountdowns();
@@ -361,9 +361,10 @@ export class BranchScheduler extends Listener {
     this.rescheduleAll();
   }
 
-  /** Multiplies all planned frequencies by `pace` from now on. Call this only on the nominal path. */
+  /** Multiplies all planned frequencies by `pace`. Call this only on the nominal path. */
   setPace(pace: number): void {
-    this.rule.pace = pace;
+    this.settleAll();
+    this.countdowns.setPace(pace);
     this.rescheduleAll();
   }
 

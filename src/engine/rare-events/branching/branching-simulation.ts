@@ -337,7 +337,7 @@ export class BranchingSimulation {
     if (leftover !== undefined) this.lookAhead?.checkParent(leftover);
     this.clocks.clearPending();
     if (depth > 0) return;
-    this.budget.endTree();
+    this.budget.endTree(this.cost, this.nominalEvents);
     // The rollback has restored the nominal path's own timers, so it can branch again.
     this.clocks.rule.isBudgetSpent = this.budget.isExhausted;
   }

@@ -26,10 +26,14 @@ export class BranchCountdowns {
    */
   readonly counts: Int32Array;
   /**
-   * For each branch stream, the factor on its planned branching rate. It starts at 1 and halves repeatedly
-   * during a long branch (see `SUB_BRANCHES_PER_RATE_HALVING`).
+   * For each branch stream, the factor on its planned branching rate. It starts at the pace, and halves
+   * repeatedly during a long branch (see `SUB_BRANCHES_PER_RATE_HALVING`).
    */
   readonly scales: Float64Array;
+  /** See `EventBudget.pace`. */
+  private pace = 1;
+  /** Holds 1 within a branch, and 0 on the nominal path. */
+  private readonly isBranch: Uint8Array;
   /**
    * For each branch stream, the countdown to its next branch, measured in expected branches (rate times
    * time). It is below 2.
@@ -38,10 +42,10 @@ export class BranchCountdowns {
   /** For each branch stream, the position of its next branch point within the step, from 0 to 1. */
   private readonly positions: Float64Array;
   /**
-   * For each branch stream, the countdown until its frequency halves, measured in expected branches. It is
-   * Infinity on the nominal path.
+   * For each branch stream, the countdown until its scale changes, measured in expected branches. On the
+   * nominal path, it is Infinity unless a new pace is pending.
    */
-  private readonly untilHalved: Float64Array;
+  private readonly untilRescaled: Float64Array;
   /**
    * For each branch stream, the starting value of the quasi-random sequence that picks which member fails.
    */
@@ -52,11 +56,12 @@ export class BranchCountdowns {
 
   constructor(arrays: StateArrays, branchStreams: number, sequence: LowDiscrepancySequence) {
     this.sequence = sequence;
+    this.isBranch = arrays.uint8(1);
     this.counts = arrays.int32(branchStreams);
     this.scales = arrays.float64(branchStreams);
     this.untilNext = arrays.float64(branchStreams);
     this.positions = arrays.float64(branchStreams);
-    this.untilHalved = arrays.float64(branchStreams);
+    this.untilRescaled = arrays.float64(branchStreams);
     this.memberOffsets = arrays.float64(branchStreams);
     this.repairOffsets = arrays.float64(branchStreams);
   }
@@ -71,39 +76,53 @@ export class BranchCountdowns {
     this.memberOffsets[stream] = this.sequence.draw(stream, BRANCH_CHOICE_DIMENSIONS.member);
     this.repairOffsets[stream] = this.sequence.draw(stream, BRANCH_CHOICE_DIMENSIONS.repair);
     this.counts[stream] = 0;
-    this.untilHalved[stream] = isBranch ? SUB_BRANCHES_PER_RATE_HALVING : Infinity;
-    this.scales[stream] = 1;
+    this.untilRescaled[stream] = isBranch ? SUB_BRANCHES_PER_RATE_HALVING : Infinity;
+    this.scales[stream] = this.pace;
+    this.isBranch[0] = Number(isBranch);
   }
 
   /**
-   * Returns the countdown until `stream` next starts a branch or halves its branching rate, whichever comes
+   * Sets the pace of later branches, and that of each stream on the nominal path from its next step. A branch
+   * stands for its whole step, so a change within the step that its cost has caused would bias the estimate.
+   */
+  setPace(pace: number): void {
+    this.pace = pace;
+    for (let stream = 0; stream < this.scales.length; stream++) {
+      const untilItsStep = this.untilNext[stream] - this.positions[stream];
+      const untilNextStep = untilItsStep < 0 ? untilItsStep + 1 : untilItsStep;
+      this.untilRescaled[stream] = Math.min(this.untilRescaled[stream], untilNextStep);
+    }
+  }
+
+  /**
+   * Returns the countdown until `stream` next starts a branch or changes its scale, whichever comes
    * first. The countdown is measured in the expected number of branches instead of in time.
    */
   remaining(stream: number): number {
-    return Math.max(0, Math.min(this.untilNext[stream], this.untilHalved[stream]));
+    return Math.max(0, Math.min(this.untilNext[stream], this.untilRescaled[stream]));
   }
 
   advance(stream: number, expectedBranches: number): void {
     this.untilNext[stream] -= expectedBranches;
-    this.untilHalved[stream] -= expectedBranches;
+    this.untilRescaled[stream] -= expectedBranches;
   }
 
   isDue(stream: number): boolean {
     return this.untilNext[stream] <= 0;
   }
 
-  halveIfDue(stream: number): void {
-    if (this.untilHalved[stream] <= 0) this.halve(stream);
+  rescaleIfDue(stream: number): void {
+    if (this.untilRescaled[stream] <= 0) this.rescale(stream);
   }
 
   /**
    * Ends the countdown whose value `remaining` returned, even if rounding errors have left it slightly above
-   * 0. Returns true if it was the countdown to the next branch, which is now due. Otherwise halves the
-   * stream's branching frequency and returns false.
+   * 0. Returns true if it was the countdown to the next branch, which is now due. Otherwise changes the
+   * stream's scale and returns false.
    */
   expire(stream: number): boolean {
-    if (this.untilHalved[stream] < this.untilNext[stream]) {
-      this.halve(stream);
+    if (this.untilRescaled[stream] < this.untilNext[stream]) {
+      this.rescale(stream);
       return false;
     }
     this.untilNext[stream] = 0;
@@ -121,7 +140,7 @@ export class BranchCountdowns {
    */
   take(stream: number): number {
     this.untilNext[stream]++;
-    if (this.untilHalved[stream] === Infinity) {
+    if (this.isBranch[0] === 0) {
       const position = this.sequence.drawPositionInStep(stream);
       this.untilNext[stream] += position - this.positions[stream];
       this.positions[stream] = position;
@@ -129,8 +148,9 @@ export class BranchCountdowns {
     return weylElement(this.repairOffsets[stream], this.counts[stream]++, BRANCH_CHOICE_DIMENSIONS.repair);
   }
 
-  private halve(stream: number): void {
-    this.scales[stream] /= 2;
-    this.untilHalved[stream] = SUB_BRANCHES_PER_RATE_HALVING;
+  private rescale(stream: number): void {
+    const isBranch = this.isBranch[0] === 1;
+    this.scales[stream] = isBranch ? this.scales[stream] / 2 : this.pace;
+    this.untilRescaled[stream] = isBranch ? SUB_BRANCHES_PER_RATE_HALVING : Infinity;
   }
 }

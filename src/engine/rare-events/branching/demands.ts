@@ -53,6 +53,6 @@ export class DemandCounter {
     if (frequency === 0) return;
     countdowns.advance(stream, time * frequency);
     while (countdowns.isDue(stream)) this.queueBranch(stream, level, source, frequency);
-    countdowns.halveIfDue(stream);
+    countdowns.rescaleIfDue(stream);
   }
 }

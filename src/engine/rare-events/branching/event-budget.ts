@@ -39,7 +39,9 @@ export class EventBudget {
     this.beforeTree = events;
   }
 
-  endTree(): void {
+  /** Ends the current tree. A burst predicts nothing about later costs, so it does not count for the pace. */
+  endTree(events: number, nominalEvents: number): void {
+    if (this.isBurst(events, nominalEvents)) this.used += events - this.beforeTree;
     this.beforeTree = Infinity;
   }
 
@@ -48,9 +50,12 @@ export class EventBudget {
    * the cost of copying the state.
    */
   isSpent(events: number, nominalEvents: number): boolean {
-    const limit = EVENT_LIMIT.base + EVENT_LIMIT.perNominalEvent * nominalEvents;
-    this.isExhausted ||= events > limit;
-    return this.isExhausted || events - this.beforeTree > TREE_SHARE_MAX * limit;
+    this.isExhausted ||= events > limitAfter(nominalEvents);
+    return this.isExhausted || this.isBurst(events, nominalEvents);
+  }
+
+  private isBurst(events: number, nominalEvents: number): boolean {
+    return events - this.beforeTree > TREE_SHARE_MAX * limitAfter(nominalEvents);
   }
 
   /**
@@ -68,4 +73,8 @@ export class EventBudget {
     this.pace = needed > left ? left / needed : 1;
     return this.pace !== before;
   }
+}
+
+function limitAfter(nominalEvents: number): number {
+  return EVENT_LIMIT.base + EVENT_LIMIT.perNominalEvent * nominalEvents;
 }

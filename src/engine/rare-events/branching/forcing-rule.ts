@@ -29,8 +29,6 @@ export class ForcingRule {
   plan: BranchPlan;
   /** Whether the current path may start no more branches (see `EventBudget.isSpent`). */
   isBudgetSpent = false;
-  /** See `EventBudget.pace`. */
-  pace = 1;
   private readonly horizon: number;
   private readonly cellsPerLevel: number;
   private readonly sources: ForcedFailureInjector;
@@ -98,8 +96,7 @@ export class ForcingRule {
     if (share === 0 || this.isBudgetSpent) return 0;
     const { clock, sourceClass } = this.sources.branchStreams[stream];
     if (this.clocks.isOpen[sourceClass] === 0) return 0;
-    const frequency =
-      this.pace * this.clocks.scales[stream] * this.plan.frequencies[this.cellOf(stream, level)];
+    const frequency = this.clocks.scales[stream] * this.plan.frequencies[this.cellOf(stream, level)];
     const weight = (share * this.sources.classes[sourceClass].rate) / frequency;
     const isWorthwhile = weight < NATURAL_PER_FORCED_FAILURE_MAX * this.clocks.weight[clock];
     return isWorthwhile && !this.isBackground(stream, level) ? frequency : 0;
