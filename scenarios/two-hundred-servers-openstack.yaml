@@ -11,14 +11,14 @@
 # because two of its members share a rack. The region's control plane is down for seconds per year.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99806 % (99.99767 to 99.99833 %)
-#   every-kubernetes-api: available 99.9935 % (99.9927 to 99.9942 %)
-#   worker-capacity: available 99.99725 % (99.99694 to 99.99745 %)
-#   keystone: available 99.9999252 % (99.9999193 to 99.9999287 %)
-#   nova: available 99.999882 % (99.999874 to 99.999891 %)
-#   neutron: available 99.999882 % (99.999874 to 99.999891 %)
-#   cinder: available 99.999882 % (99.999874 to 99.999891 %)
-#   management-plane: available 99.999882 % (99.999874 to 99.999891 %)
+#   kubernetes-api: available 99.99787 % (99.99749 to 99.99817 %)
+#   every-kubernetes-api: available 99.9931 % (99.9924 to 99.9938 %)
+#   worker-capacity: available 99.99744 % (99.99727 to 99.99760 %)
+#   keystone: available 99.999930 % (99.999924 to 99.999936 %)
+#   nova: available 99.999893 % (99.999881 to 99.999905 %)
+#   neutron: available 99.999893 % (99.999881 to 99.999905 %)
+#   cinder: available 99.999893 % (99.999881 to 99.999905 %)
+#   management-plane: available 99.999893 % (99.999881 to 99.999905 %)
 title: Two hundred servers on OpenStack
 domains:
   feed: {count: 2}
