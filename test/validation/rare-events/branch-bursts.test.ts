@@ -25,26 +25,26 @@ services: {app: {needs: used}, other: {needs: 1 of idle}}`;
 /** The room's hour in ten years is all the downtime of app. */
 const EXACT = 360;
 
-test("after a burst, the nominal path branches until the horizon, and the estimate holds", () => {
+test("after a burst, the nominal path branches as often as planned, and the estimate holds", () => {
   const model = compile(parseScenario(SCENARIO, "test.yaml"));
   const simulation = new BranchingSimulation(model);
   const classes = simulation.classes.map(({ name }) => name);
   expect(classes).toEqual(["room fire", "rack flood", "prod host crash"]);
   // A fire is forced each day and a flood each year. During a flood or a crash, all failures are forced
-  // without measure.
+  // at an extreme frequency.
   const frequencies = new Float64Array(cellsPerLevel({ classes: classes.length }));
   frequencies.set([1 / DAY, 1 / YEAR]);
   frequencies.fill(1e18, (FIRST_FAILURE_STRATUM + 1) * classes.length);
   const downtimes = Array.from({ length: 8 }, (_, replication) => {
-    let [branches, last] = [0, 0];
-    simulation.onBranch = ([{ time }]) => {
+    let [branches, fires] = [0, 0];
+    simulation.onBranch = (points) => {
       branches++;
-      last = time;
+      if (points.length === 1 && points[0].className.includes("fire")) fires++;
     };
     const events = simulation.run("1", replication, { classes, frequencies });
     simulation.take();
     expect(events + STATE_COPY_COST_IN_EVENTS * branches).toBeGreaterThan(200_000);
-    expect(last).toBeGreaterThan(363 * DAY);
+    expect(fires).toBeGreaterThanOrEqual(364);
     return simulation.takePilotStatistics().totals[0];
   });
   expectMean(downtimes, EXACT);
