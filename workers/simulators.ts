@@ -58,7 +58,7 @@ export class DesignSimulators {
     return this.#plain;
   }
 
-  /** Tuning keeps uncertain parameters at their medians. It reads no causes, so it attributes no outage. */
+  /** Tuning keeps uncertain parameters at their medians. It reads no causes, so it needs only metrics. */
   #tuningFor({ plan, seed }: ReplicationTask): Simulator {
     const model = withSettledPlacements(this.design.model);
     // An unlucky placement must stay as it was drawn, and a probe needs only two paths that start alike.

@@ -7,7 +7,7 @@ export interface Usage {
   readonly peakBytes: number;
 }
 
-/** The limit exceeds the target of the slowest row, `advise`, whose usual input takes about 35 s. */
+/** The slowest row, `advise`, takes about 35 s on its usual input, and may take 12 times as long. */
 export const TIME_LIMIT_S = 600;
 
 /** The exit codes of a complete command. The second reports a missed SLO or a failed check. */

@@ -6,13 +6,14 @@
 /** The branches may cost `base` events, plus `perNominalEvent` times the events of the nominal path. */
 const EVENT_LIMIT = { base: 500_000, perNominalEvent: 10 };
 /**
- * Branches normally cost a tenth of the limit or less. Once they have used the share `from` of its base, they
- * are thinned so that they use the share `to` by the horizon.
+ * The branches of a small model normally cost a tenth of the limit or less. Once they have used the share
+ * `from` of its base, they are thinned so that they use the share `to` by the horizon.
  */
 const PACING = { from: 0.25, to: 0.8 };
 /**
  * The share of the limit that one tree may use: a branch of the nominal path with all its nested branches. A
- * state that the pilot hardly saw has high frequencies, so a branch that stays in it starts a burst.
+ * state that the pilot hardly saw has high frequencies, so a branch that stays in it starts a burst. The
+ * share is an assumption.
  */
 const TREE_SHARE_MAX = 0.5;
 
