@@ -23,8 +23,8 @@ const MINOR_MARGIN_SHARE = 0.25;
 
 /**
  * Returns, for each cell, the lowest frequency at which a run samples the sequences that could add
- * noticeably to the downtime that `pilot` has seen. `margins` holds the `marginOf` each service, summed over
- * the replications. With `focus`, only those services count.
+ * noticeably to the downtime that `pilot` has seen. `margins` holds the error that each service tolerates,
+ * summed over the replications. With `focus`, only those services count.
  */
 export function frequenciesToCoverSequences(
   model: Model,

@@ -15,8 +15,9 @@ import {
   stratumDepth,
   stratumForFailureCount,
 } from "../branching/strata.ts";
-import type { MeasuredCell } from "./measured-cells.ts";
+import type { MeasuredCell, MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
+import { EQUAL_PRECISION_BUDGET_SHARE } from "./tolerance.ts";
 
 /**
  * The limit on a failure's injection rate, as a multiple of its natural rate. It applies to the part of
@@ -33,6 +34,11 @@ const MAX_OVERSAMPLING = 1e6;
 const EXPLORATION_BRANCHES_MIN = 0.5;
 /** The largest factor by which exploration concentrates a cell's branches on a brief part of its stratum. */
 const EXPLORATION_FOCUS_MAX = 30;
+/**
+ * A branch is negligible if an outage for its whole length would add less than this share of the tolerance to
+ * its replication. The share is an assumption.
+ */
+const NEGLIGIBLE_BRANCH_SHARE = 0.25;
 
 /** The cells that a pilot has reached. `expected` and `costs` have one entry for each of `cells`. */
 interface PlanCells {
@@ -132,6 +138,23 @@ export function evenExplorationBranches(
     if (failures === 0) return 0;
     const branches = (focusLimit(cells[i]) * each) / costs[i];
     return failures * Math.min(branches / pooled.get(pools[i])!, MAX_OVERSAMPLING);
+  });
+}
+
+/**
+ * Returns the exploring `branches`, reduced in each cell where their weights would make them negligible for a
+ * `tolerance` in seconds per replication. This limits the weight, so it also holds in a state whose exposure
+ * the pilot has underestimated. Each cell keeps a share for the services that need no precision.
+ */
+export function withFewerNegligibleBranches(
+  branches: Float64Array,
+  { cells, lengths }: Pick<MeasuredCells, "cells" | "lengths">,
+  tolerance: number,
+): Float64Array {
+  return branches.map((count, i) => {
+    if (lengths[i] === 0 || tolerance === 0) return count;
+    const useful = (cells[i].failures * lengths[i]) / (NEGLIGIBLE_BRANCH_SHARE * tolerance);
+    return Math.max(EQUAL_PRECISION_BUDGET_SHARE * count, Math.min(count, useful));
   });
 }
 

@@ -1,10 +1,10 @@
 /**
- * Reserves branches for the overlaps that a small pilot tends to undervalue. Each array has one entry per
+ * Reserves branches for the failures that a small pilot tends to undervalue. Each array has one entry per
  * cell.
  */
 import { sumBy } from "../../../statistics/sum.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
-import { REMOTE, SUPPORTING, WEAKENING } from "../branching/relevance/levels.ts";
+import { CRITICAL, REMOTE, SUPPORTING, WEAKENING } from "../branching/relevance/levels.ts";
 import type { FailureClass } from "../branching/sources/source-classes.ts";
 import {
   FIRST_FAILURE_STRATUM,
@@ -20,6 +20,23 @@ import type { PilotStatistics } from "./pilot-statistics.ts";
 const LIKELY_OVERLAP_BUDGET_SHARE = 0.5;
 /** The fewest branches that weaken a group, per equally costly branch that then takes a further member. */
 const FIRST_PER_SECOND_FAILURE_MIN = 0.6;
+/**
+ * A critical cell gets `perFailure` branches for each natural failure, until the pilot has run `enough` of
+ * them. Fewer understate its variance, because a few outages are far longer than the rest. A cell with
+ * `enough` natural failures per replication needs none. Both figures are assumptions.
+ */
+const CRITICAL_BRANCHES = { perFailure: 5, enough: 100 };
+
+/**
+ * Returns the fewest branches of each critical cell. A pilot sees only the harm of forced failures, so a cell
+ * that it left to chance would otherwise never get any, even as the main cause of downtime.
+ */
+export function branchesOfCriticalFailures(cells: readonly MeasuredCell[]): number[] {
+  const { perFailure, enough } = CRITICAL_BRANCHES;
+  return cells.map(({ level, branches, failures }) =>
+    level === CRITICAL && Math.max(branches, failures) < enough ? Math.min(perFailure * failures, enough) : 0,
+  );
+}
 
 /**
  * Returns the branches with which each class would be forced as often during planned work, and while a group

@@ -11,7 +11,8 @@ import type { PilotStatistics } from "./pilot-statistics.ts";
 
 /**
  * The assumed number of events needed to simulate the consequences of one failure that importance sampling
- * injects. It is used for types of failure that no pilot run has measured.
+ * injects. It is used for types of failure that no pilot run has measured. Unless the strata are deep, a
+ * higher cost of the same class in another state takes its place.
  */
 export const DEFAULT_BRANCH_EVENTS = 100;
 /**
@@ -72,12 +73,17 @@ export class MeasuredCells {
       return `${level} ${sourceClass} ${stratum < FIRST_FAILURE_STRATUM} ${hasSeveral}`;
     }).map(([, family]) => family);
     this.lengths = this.shrunkenMeans(({ index }) => pilot.branchSeconds[index]);
-    this.costs = this.shrunkenMeans(({ index }) => pilot.branchEvents[index]).map((events, position) => {
+    const means = this.shrunkenMeans(({ index }) => pilot.branchEvents[index]);
+    const untried = sources.map(() => DEFAULT_BRANCH_EVENTS);
+    if (!pilot.isDeep)
+      for (const [position, { sourceClass }] of cells.entries())
+        untried[sourceClass] = Math.max(untried[sourceClass], means[position]);
+    this.costs = means.map((events, position) => {
       // A failure that could cause a mass outage on top of another failure, such as the loss of the second
       // power feed, is assumed to be costly until branches show otherwise.
       const { stratum, sourceClass, branches } = cells[position];
       const feared = stratum >= FIRST_FAILURE_STRATUM ? sources[sourceClass].massOutageEvents : 0;
-      return (events || DEFAULT_BRANCH_EVENTS) + STATE_COPY_COST_IN_EVENTS + feared / (1 + branches);
+      return (events || untried[sourceClass]) + STATE_COPY_COST_IN_EVENTS + feared / (1 + branches);
     });
   }
 

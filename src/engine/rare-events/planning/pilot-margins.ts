@@ -1,7 +1,10 @@
 /** Applies the tolerances of a run to the estimates of its pilot. */
 
 import type { Model } from "../../../model/model.ts";
+import { hasSloExcludingDowntime } from "../../../model/services.ts";
+import { RELATIVE_TOLERANCE } from "../../../statistics/nines.ts";
 import { YEAR } from "../../../text/units.ts";
+import { recoveryTotalsLength } from "../../observers/recovery-totals.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import type { PlanPrecisionOptions } from "./plan-forecast.ts";
 import { marginOf, tolerancesOf } from "./tolerance.ts";
@@ -28,4 +31,28 @@ export function pilotMarginsOf(
       // A run that sees no outage cannot bound a downtime, so a service that was never down has no floor.
       return downtimes[service] > 0 || margin === Infinity ? years * margin : 0;
     });
+}
+
+/**
+ * Returns `RELATIVE_TOLERANCE` of the smallest downtime among the services that need precision, in seconds per
+ * replication. It ignores their floors, and includes the degraded time of a service whose margin is 0.
+ *
+ * Returns 0 if the total downtime does not tell what matters. That is so if the plan serves other designs too,
+ * if the model has data, or if an SLO judges another figure.
+ */
+export function finestToleranceOf(
+  model: Model,
+  pilot: PilotStatistics,
+  degradedSeconds: Float64Array,
+  goal: PlanPrecisionOptions,
+): number {
+  if (!goal.hasFloors || goal.isCoarse || recoveryTotalsLength(model) > 0) return 0;
+  if (model.services.some((service) => service.degraded !== undefined || hasSloExcludingDowntime(service)))
+    return 0;
+  const margins = pilotMarginsOf(model, pilot, degradedSeconds, goal);
+  const downtimes = pilot.totals
+    .subarray(0, margins.length)
+    .filter((_, service) => margins[service] < Infinity);
+  const degraded = degradedSeconds.filter((seconds, service) => seconds > 0 && margins[service] === 0);
+  return (RELATIVE_TOLERANCE * Math.min(...downtimes, ...degraded)) / pilot.replications;
 }

@@ -25,7 +25,7 @@ import {
 import { branchFractionFrom } from "./branch-fraction.ts";
 import { diskDestroyingClassFlags, exploresNewStratum } from "./exploration.ts";
 import { MeasuredCells } from "./measured-cells.ts";
-import { pilotMarginsOf } from "./pilot-margins.ts";
+import { finestToleranceOf, pilotMarginsOf } from "./pilot-margins.ts";
 import {
   addPilotStatistics,
   emptyPilotStatisticsFor,
@@ -104,8 +104,8 @@ const FINAL_SAFEGUARD_BUDGET_SHARES = { evenShare: 0.1, waryShare: 0.3 };
  * The settings of the variance round, an optional extra round of the pilot that measures how much
  * replications differ from one another. A rare event with lasting effects, such as two quorum members ending
  * up in one rack, is easily missed in a dozen replications. This round therefore runs more `replications`,
- * each injecting only a `fraction` of the planned failures. It is skipped if it would cost more than
- * `maxCost` regular replications.
+ * each injecting only a `fraction` of the planned failures. It is skipped in a large model, and if it would
+ * cost more than `maxCost` regular replications.
  */
 const VARIANCE_ROUND = { replications: 48, fraction: 1 / 32, maxCost: 6 };
 /**
@@ -211,7 +211,10 @@ export class PilotPlanner {
   /** The frequencies below which a plan would neglect a likely way to break a redundant group. */
   get leastFrequencies(): Float64Array {
     const pooled = this.pooled();
-    return frequenciesToCoverSequences(this.model, pooled, this.marginsOf(pooled), this.focus);
+    // A bound that is far below every service's tolerance is minor, even if it exceeds a floor.
+    const finest = pooled.replications * finestToleranceOf(this.model, pooled, this.degraded, this.goal);
+    const margins = this.marginsOf(pooled).map((margin) => Math.max(margin, finest));
+    return frequenciesToCoverSequences(this.model, pooled, margins, this.focus);
   }
 
   /** The harm of the unlucky placements, which widens the intervals of a run below `leastReplications`. */
@@ -282,12 +285,19 @@ export class PilotPlanner {
     // The cost of a frequency is unknown until a cell has been reached, so each round goes one failure
     // deeper.
     const margins = this.marginsOf(pooled);
-    const least = frequenciesToCoverSequences(this.model, pooled, margins, this.focus).map(
-      (frequency, cell) => (pooled.exposure[cell] > 0 ? frequency : 0),
-    );
+    const tolerance = finestToleranceOf(this.model, pooled, this.degraded, this.goal);
+    const least = this.leastFrequencies.map((frequency, cell) => (pooled.exposure[cell] > 0 ? frequency : 0));
     const planWith = (events: number, safeguards: SafeguardBudgetShares): BranchPlan =>
       withLeastFrequencies(
-        planFromPilotStatistics(this.sources, pooled, events, safeguards, this.destructive, margins),
+        planFromPilotStatistics(
+          this.sources,
+          pooled,
+          events,
+          safeguards,
+          this.destructive,
+          margins,
+          tolerance,
+        ),
         least,
       );
     const final = planWith(this.branchFraction * full, FINAL_SAFEGUARD_BUDGET_SHARES);
@@ -325,6 +335,7 @@ export class PilotPlanner {
       this.plan = planWith(extension.events, LATE_SAFEGUARD_BUDGET_SHARES);
     } else if (
       !this.isVarianceRound &&
+      !isLarge &&
       this.isWorthAVarianceRound(nominalEvents, forecast.branchEvents(needed))
     ) {
       this.isVarianceRound = true;

@@ -19,10 +19,15 @@ import {
   UNDISTURBED_STRATUM,
 } from "../branching/strata.ts";
 import { minimaxBranchAllocation, relativeVariancesOfAllocation } from "./allocation.ts";
-import { evenExplorationBranches, withExplorationBranches } from "./exploration.ts";
+import {
+  evenExplorationBranches,
+  withExplorationBranches,
+  withFewerNegligibleBranches,
+} from "./exploration.ts";
 import {
   branchesDuringWarnings,
   branchesDuringWork,
+  branchesOfCriticalFailures,
   branchesToFeedSecondFailures,
   shareAmongLikelyOverlaps,
 } from "./least-branches.ts";
@@ -70,6 +75,7 @@ export interface SafeguardBudgetShares {
  * Decides how often to force failures in each cell. `events` is the budget for the branches of a replication.
  * `destructive` flags the classes that can destroy disks, which are forced more often in deep strata.
  * `margins` holds the `marginOf` each service, summed over the replications like `pilot.totals`.
+ * `tolerance` is their `finestToleranceOf`.
  */
 export function planFromPilotStatistics(
   sources: readonly FailureClass[],
@@ -78,6 +84,7 @@ export function planFromPilotStatistics(
   { evenShare, waryShare }: SafeguardBudgetShares,
   destructive: readonly boolean[],
   margins: readonly number[],
+  tolerance: number,
 ): BranchPlan {
   const measured = new MeasuredCells(sources, pilot);
   const { cells, costs } = measured;
@@ -114,13 +121,16 @@ export function planFromPilotStatistics(
   const raiseTo = (least: readonly number[]): void => {
     for (const i of cells.keys()) if (expected[i] > 0) best[i] = Math.max(best[i], least[i]);
   };
+  raiseTo(branchesOfCriticalFailures(cells));
   raiseTo(branchesToFeedSecondFailures(best, measured, pilot));
   raiseTo(branchesDuringWarnings(best, cells, sources, pilot));
   raiseTo(branchesDuringWork(best, cells, sources.length).map((count) => evenShare * count));
   const open = { strata: pilot, cells, expected, costs, destructive };
+  const even = (): Float64Array =>
+    withFewerNegligibleBranches(evenExplorationBranches(open, evenShare * events), measured, tolerance);
   const branches = pilot.isDeep
     ? withExplorationBranches(best, open, evenShare * events)
-    : evenExplorationBranches(open, evenShare * events).map((extra, i) => best[i] + extra);
+    : even().map((extra, i) => best[i] + extra);
   return { classes: sources.map(({ name }) => name), frequencies: frequenciesOf(branches, cells, pilot) };
 }
 
