@@ -32,7 +32,11 @@ services: {s: {needs: vm, objective: 99.99%}}`;
   // A host lacks its data until its repair or, with room, until the delay has passed.
   const lacking = hasRoom ? REPAIR * (1 - Math.exp(-REBUILD_DELAY / REPAIR)) : REPAIR;
   const ofRoom = 1 - (1 - lacking / (mtbf * YEAR + REPAIR)) ** (hosts / 3);
-  return { text, exact: YEAR * (3 * ofRoom ** 2 - 2 * ofRoom ** 3) };
+  // A loss in the third room leaves nothing to copy from, until one of the last two hosts returns. The first
+  // has missed writes. Further failures during that wait are neglected.
+  const thirdLosses = (hosts / mtbf) * ofRoom ** 2;
+  const withoutSource = hasRoom ? (thirdLosses * REPAIR) / 2 : 0;
+  return { text, exact: YEAR * (3 * ofRoom ** 2 - 2 * ofRoom ** 3) + withoutSource };
 }
 
 /** Lets a host that returns catch up at once, as the exact value assumes. */
