@@ -26,12 +26,6 @@ import { SweepEvaluator } from "./simulation/evaluator.ts";
 import type { SimulatedDesign } from "./simulation/point-record.ts";
 
 /**
- * The size limit for the young generation of each thread's heap, in MB. Building one simulation after another
- * makes V8 grow the young generation to its limit, although a running simulation allocates little.
- */
-const YOUNG_GENERATION_MB = 12;
-
-/**
  * Simulates all design points and writes the results folder. The tables are byte-identical for any number of
  * workers. Rejects with a ResultsError if the folder cannot be used, and with a ReplicationError if a
  * replication fails.
@@ -133,11 +127,7 @@ async function withEvaluator<T>(
   const variants = scenarioFolders(sweep.scenarios);
   const job = await ResumableJob.open(requestOf(sweep, requested), { ...requested, variants });
   const analyses = new AnalysisStore(requested.folder, requested.version);
-  const pool = new ReplicationPool(
-    { ...requested, youngGenerationMb: YOUNG_GENERATION_MB },
-    sweep.candidates.length,
-    analyses,
-  );
+  const pool = new ReplicationPool(requested, sweep.candidates.length, analyses);
   try {
     return await work(new SweepEvaluator(sweep, pool, job, requested), { job, pool, analyses });
   } catch (error) {

@@ -10,7 +10,7 @@ const TARGET_SECONDS = 0.25;
  * The maximum size of the rows that a task should return, in bytes. Several tasks per thread are held in
  * memory.
  */
-const BYTES_MAX = 1 << 21;
+const BYTES_MAX = 1 << 20;
 /**
  * The maximum factor by which the batch size grows per task, because a thread's first replications are slow
  * and unrepresentative.

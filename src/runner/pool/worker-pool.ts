@@ -18,6 +18,12 @@ import { isOutOfMemory, workerError } from "./worker-error.ts";
 const TASKS_PER_THREAD = 2;
 
 /**
+ * The size limit of the young generation of each thread's heap, in MB. A running simulation allocates little,
+ * but building simulations and returning rows would grow the generation to Node's limit of 96 MB.
+ */
+const YOUNG_GENERATION_MB = 12;
+
+/**
  * The diagnostics channel on which each task is published when it is submitted, and again with its result.
  * bench/phases.ts subscribes to it.
  */
@@ -30,8 +36,6 @@ export interface WorkerPoolOptions {
   readonly signal?: AbortSignal;
   /** The maximum number of tasks that a thread holds at a time. */
   readonly tasksPerThread?: number;
-  /** The size limit of the young generation of each thread's heap, in MB. Node defaults to 96. */
-  readonly youngGenerationMb?: number;
 }
 
 interface WaitingTask<Task> {
@@ -72,7 +76,7 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
   constructor(
     file: string,
     setup: unknown,
-    { workers, signal, tasksPerThread = TASKS_PER_THREAD, youngGenerationMb }: WorkerPoolOptions,
+    { workers, signal, tasksPerThread = TASKS_PER_THREAD }: WorkerPoolOptions,
   ) {
     this.workers = workers;
     this.#tasksPerThread = tasksPerThread;
@@ -80,7 +84,7 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
       filename: packagePath("dist/node/main.cjs"),
       argv: [file],
       workerData: setup,
-      resourceLimits: { maxYoungGenerationSizeMb: youngGenerationMb },
+      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
       minThreads: 1,
       maxThreads: 1,
       concurrentTasksPerWorker: tasksPerThread,

@@ -37,11 +37,11 @@ describe("BatchSizer", () => {
   });
 });
 
-test("limits a batch to 2 MiB when replications are fast and produce many rows", () => {
+test("limits a batch to 1 MiB when replications are fast and produce many rows", () => {
   const size = new BatchSizer();
   for (let task = 0; task < 5; task++) {
     const replications = size.next(1e6, 1);
     size.observe(replications, replications * 1e-6, replications * 2 ** 17);
   }
-  expect(size.next(1e6, 1)).toBe(16);
+  expect(size.next(1e6, 1)).toBe(8);
 });
