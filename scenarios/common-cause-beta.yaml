@@ -19,13 +19,13 @@
 # do not help: 1 of 8 reaches 99.95050 %. Only a lower beta does.
 #
 # Answer (95 % intervals of quorate run):
-#   single-machine: available 99.0118 % (99.0078 to 99.0158 %)
-#   two-of-three-beta-0: available 99.9727 % (99.9695 to 99.9755 %)
-#   two-of-three-beta-5: available 99.9254 % (99.9216 to 99.9287 %)
-#   two-of-three-beta-10: available 99.8779 % (99.8742 to 99.8814 %)
-#   one-of-three-beta-0: available 99.999911 % (99.999893 to 99.999926 %)
-#   one-of-three-beta-5: available 99.9509 % (99.9496 to 99.9521 %)
-#   one-of-three-beta-10: available 99.9006 % (99.8983 to 99.9028 %)
+#   single-machine: available 98.973 % (98.938 to 99.010 %)
+#   two-of-three-beta-0: available 99.9706 % (99.9691 to 99.9722 %)
+#   two-of-three-beta-5: available 99.9253 % (99.9226 to 99.9280 %)
+#   two-of-three-beta-10: available 99.8772 % (99.8731 to 99.8813 %)
+#   one-of-three-beta-0: available 99.999914 % (99.999897 to 99.999930 %)
+#   one-of-three-beta-5: available 99.9508 % (99.9485 to 99.9529 %)
+#   one-of-three-beta-10: available 99.9003 % (99.8963 to 99.9042 %)
 title: Redundancy with a beta factor of 0, 5 and 10 %
 horizon: 10y
 warmUp: 1000h

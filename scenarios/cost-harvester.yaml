@@ -12,9 +12,9 @@
 # the Longhorn software, after which operators must restart every VM.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99693 % (99.99683 to 99.99703 %)
-#   worker-capacity: available 99.99671 % (99.99658 to 99.99682 %)
-#   management-plane: available 99.9999846 % (99.9999823 to 99.9999866 %)
+#   kubernetes-api: available 99.99687 % (99.99679 to 99.99696 %)
+#   worker-capacity: available 99.99664 % (99.99656 to 99.99673 %)
+#   management-plane: available 99.9999830 % (99.9999809 to 99.9999846 %)
 title: Three-year cost of 20 hosts on SUSE Harvester
 horizon: 3y
 domains:

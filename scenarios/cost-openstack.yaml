@@ -10,13 +10,13 @@
 # Result: The platform costs 1,610 kUSD, nearly all of it for staff.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99747 % (99.99736 to 99.99758 %)
-#   worker-capacity: available 99.99134 % (99.99105 to 99.99164 %)
-#   keystone: available 99.9999264 % (99.9999218 to 99.9999302 %)
-#   nova: available 99.999884 % (99.999876 to 99.999892 %)
-#   neutron: available 99.999884 % (99.999876 to 99.999892 %)
-#   cinder: available 99.999884 % (99.999876 to 99.999892 %)
-#   management-plane: available 99.999884 % (99.999876 to 99.999892 %)
+#   kubernetes-api: available 99.99741 % (99.99730 to 99.99752 %)
+#   worker-capacity: available 99.99125 % (99.99099 to 99.99151 %)
+#   keystone: available 99.9999273 % (99.9999233 to 99.9999314 %)
+#   nova: available 99.999887 % (99.999878 to 99.999895 %)
+#   neutron: available 99.999887 % (99.999878 to 99.999895 %)
+#   cinder: available 99.999887 % (99.999878 to 99.999895 %)
+#   management-plane: available 99.999887 % (99.999878 to 99.999895 %)
 title: Three-year cost of 20 hosts on OpenStack
 horizon: 3y
 domains:

@@ -10,9 +10,9 @@
 # comparison.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99799 % (99.99793 to 99.99805 %)
-#   worker-capacity: available 99.99433 % (99.99401 to 99.99461 %)
-#   management-plane: available 99.99698 % (99.99688 to 99.99706 %)
+#   kubernetes-api: available 99.99801 % (99.99795 to 99.99807 %)
+#   worker-capacity: available 99.99435 % (99.99395 to 99.99466 %)
+#   management-plane: available 99.99698 % (99.99690 to 99.99706 %)
 title: Three-year cost of 20 hosts on VMware vSphere
 horizon: 3y
 domains:

@@ -14,9 +14,9 @@
 #   storage: 15.2 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.99998239 % (99.99998202 to 99.99998275 %)
+#   three-members: available 99.99998236 % (99.99998199 to 99.99998274 %)
 #   five-members: available 99.9999999856 % (99.9999999852 to 99.9999999861 %)
-#   storage: available 99.9999999517 % (99.9999999513 to 99.9999999520 %)
+#   storage: available 99.9999999516 % (99.9999999513 to 99.9999999519 %)
 title: Quorums across five failure domains
 horizon: 50y
 domains:

@@ -14,9 +14,9 @@
 #   storage: 15.2 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.99998227 % (99.99998198 to 99.99998258 %)
-#   five-members: available 99.999998190 % (99.999998143 to 99.999998236 %)
-#   storage: available 99.9999999518 % (99.9999999514 to 99.9999999522 %)
+#   three-members: available 99.99998228 % (99.99998196 to 99.99998262 %)
+#   five-members: available 99.999998185 % (99.999998139 to 99.999998233 %)
+#   storage: available 99.9999999517 % (99.9999999514 to 99.9999999520 %)
 title: Quorums across three failure domains
 horizon: 50y
 domains:

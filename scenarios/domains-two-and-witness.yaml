@@ -20,9 +20,9 @@
 #   storage: 112 ms
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.99997690 % (99.99997656 to 99.99997722 %)
-#   five-members: available 99.999997902 % (99.999997855 to 99.999997950 %)
-#   storage: available 99.9999996476 % (99.9999996445 to 99.9999996510 %)
+#   three-members: available 99.99997688 % (99.99997653 to 99.99997715 %)
+#   five-members: available 99.999997908 % (99.999997862 to 99.999997953 %)
+#   storage: available 99.9999996444 % (99.9999996403 to 99.9999996486 %)
 title: Quorums across two failure domains and a witness site
 horizon: 50y
 domains:

@@ -23,9 +23,9 @@
 #     quorate run scenarios/domains-two-to-three.yaml --horizon 182d
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.9999923 % (99.9999906 to 99.9999934 %)
-#   hosted-control-plane: available 99.9999923 % (99.9999906 to 99.9999934 %)
-#   three-members: available 99.999723 % (99.999708 to 99.999736 %)
+#   foundation-management: available 99.9999918 % (99.9999902 to 99.9999930 %)
+#   hosted-control-plane: available 99.9999918 % (99.9999902 to 99.9999930 %)
+#   three-members: available 99.999726 % (99.999710 to 99.999740 %)
 title: A database that grows from two failure domains to three
 domains:
   # Each hall includes its power and network. The failure rate is an assumption, as in

@@ -22,9 +22,9 @@
 #   storage: 6.67 min
 #
 # Answer (95 % intervals of quorate run):
-#   three-members: available 99.998707 % (99.998684 to 99.998728 %)
-#   five-members: available 99.998728 % (99.998707 to 99.998749 %)
-#   storage: available 99.998729 % (99.998708 to 99.998750 %)
+#   three-members: available 99.998716 % (99.998693 to 99.998737 %)
+#   five-members: available 99.998729 % (99.998706 to 99.998750 %)
+#   storage: available 99.998730 % (99.998708 to 99.998751 %)
 title: Quorums across two failure domains
 horizon: 50y
 domains:

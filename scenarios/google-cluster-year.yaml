@@ -13,8 +13,8 @@
 # down for about 23 h per year. Failures of racks and of single machines affect neither service.
 #
 # Answer (95 % intervals of quorate run):
-#   nine-in-ten: available 99.5969 % (99.5941 to 99.6003 %)
-#   three-in-five: available 99.7337 % (99.7318 to 99.7357 %)
+#   nine-in-ten: available 99.5988 % (99.5963 to 99.6013 %)
+#   three-in-five: available 99.7337 % (99.7327 to 99.7351 %)
 title: The first year of a cluster of 2,000 machines
 domains:
   cooling: {failures: google-cluster-year}

@@ -10,11 +10,11 @@
 # is long enough for etcd to lose its leader.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.9999778 % (99.9999769 to 99.9999787 %)
-#   production-workers: available 99.999798 % (99.999792 to 99.999807 %)
-#   staging-api: available 99.999743 % (99.999734 to 99.999755 %)
-#   dev-api: available 99.999744 % (99.999733 to 99.999756 %)
-#   management-plane: available 99.999988 % (99.999980 to 99.999990 %)
+#   production-api: available 99.9999777 % (99.9999769 to 99.9999784 %)
+#   production-workers: available 99.999801 % (99.999795 to 99.999806 %)
+#   staging-api: available 99.999749 % (99.999738 to 99.999759 %)
+#   dev-api: available 99.999740 % (99.999729 to 99.999751 %)
+#   management-plane: available 99.9999885 % (99.9999822 to 99.9999896 %)
 title: Harvester on three 64 GB servers
 people:
   engineers: {}

@@ -14,11 +14,11 @@
 # operators move VMs back after each failure and patch.
 #
 # Answer (95 % intervals of quorate run):
-#   production-api: available 99.99702 % (99.99686 to 99.99717 %)
+#   production-api: available 99.99700 % (99.99684 to 99.99715 %)
 #   production-workers: available 99.9883 % (99.9877 to 99.9888 %)
 #   staging-api: available 99.9877 % (99.9871 to 99.9882 %)
 #   dev-api: available 99.9884 % (99.9879 to 99.9890 %)
-#   management-plane: available 99.96227 % (99.96196 to 99.96258 %)
+#   management-plane: available 99.96221 % (99.96189 to 99.96253 %)
 title: Harvester on two servers, a known design mistake
 people:
   engineers: {}

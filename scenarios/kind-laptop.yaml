@@ -7,8 +7,8 @@
 # is a single point of failure.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.96440 % (99.96433 to 99.96447 %)
-#   workers: available 99.96394 % (99.96388 to 99.96399 %)
+#   kubernetes-api: available 99.96441 % (99.96434 to 99.96448 %)
+#   workers: available 99.96395 % (99.96389 to 99.96399 %)
 title: A Kind cluster on one machine
 horizon: 90d
 clusters:

@@ -17,9 +17,9 @@
 # downtime of `all-vms`.
 #
 # Answer (95 % intervals of quorate run):
-#   half-the-vms: available 99.99599 % (99.99594 to 99.99604 %)
-#   all-vms: available 99.99454 % (99.99446 to 99.99461 %)
-#   management-plane: available 99.9999852 % (99.9999838 to 99.9999865 %)
+#   half-the-vms: available 99.99598 % (99.99593 to 99.99604 %)
+#   all-vms: available 99.99454 % (99.99447 to 99.99461 %)
+#   management-plane: available 99.9999849 % (99.9999834 to 99.9999862 %)
 title: Kubermatic Virtualization, minimal high-availability installation
 domains:
   rack: {count: 3}

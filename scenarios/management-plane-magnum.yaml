@@ -13,16 +13,16 @@
 # is therefore affected only if a server fails during the outage.
 #
 # Answer (95 % intervals of quorate run):
-#   nova: available 99.974453 % (99.974417 to 99.974492 %)
-#     infrastructure only 99.9998876 % (99.9998805 to 99.9998888 %)
-#   magnum: available 99.974453 % (99.974417 to 99.974492 %)
-#     infrastructure only 99.9998876 % (99.9998805 to 99.9998888 %)
-#   a-etcd: available 99.999293 % (99.999259 to 99.999326 %)
-#   b-etcd: available 99.999301 % (99.999267 to 99.999332 %)
-#   a-api: available 99.999156 % (99.999117 to 99.999194 %)
-#   b-api: available 99.999097 % (99.999061 to 99.999132 %)
-#   a-workload: available 99.99815 % (99.99810 to 99.99821 %)
-#   all-apis: available 99.99876 % (99.99871 to 99.99882 %)
+#   nova: available 99.974464 % (99.974431 to 99.974499 %)
+#     infrastructure only 99.9998880 % (99.9998812 to 99.9998892 %)
+#   magnum: available 99.974464 % (99.974431 to 99.974499 %)
+#     infrastructure only 99.9998880 % (99.9998812 to 99.9998892 %)
+#   a-etcd: available 99.999296 % (99.999263 to 99.999330 %)
+#   b-etcd: available 99.999313 % (99.999281 to 99.999343 %)
+#   a-api: available 99.999158 % (99.999119 to 99.999196 %)
+#   b-api: available 99.999104 % (99.999069 to 99.999138 %)
+#   a-workload: available 99.99816 % (99.99810 to 99.99821 %)
+#   all-apis: available 99.99877 % (99.99872 to 99.99882 %)
 title: Kubernetes clusters managed by Magnum on OpenStack
 domains:
   rack: {count: 3}

@@ -15,13 +15,13 @@
 # management plane is a failure domain that spans every cluster, yet it has the availability of a single VM.
 #
 # Answer (95 % intervals of quorate run):
-#   vcenter: available 99.97253 % (99.97246 to 99.97261 %)
-#     infrastructure only 99.997925 % (99.997900 to 99.997949 %)
-#   provisioning: available 99.97227 % (99.97220 to 99.97235 %)
-#     infrastructure only 99.997667 % (99.997638 to 99.997695 %)
-#   guest-api: available 99.998536 % (99.998510 to 99.998557 %)
-#   guest-workload: available 99.99805 % (99.99796 to 99.99812 %)
-#   work-b-vms: available 99.99715 % (99.99697 to 99.99732 %)
+#   vcenter: available 99.97256 % (99.97250 to 99.97262 %)
+#     infrastructure only 99.997930 % (99.997908 to 99.997956 %)
+#   provisioning: available 99.97231 % (99.97224 to 99.97236 %)
+#     infrastructure only 99.997676 % (99.997653 to 99.997704 %)
+#   guest-api: available 99.998535 % (99.998508 to 99.998559 %)
+#   guest-workload: available 99.99805 % (99.99797 to 99.99811 %)
+#   work-b-vms: available 99.99734 % (99.99715 to 99.99751 %)
 title: One vCenter and Supervisor that manage three clusters
 domains:
   array: {count: 3}

@@ -15,11 +15,11 @@
 # not take Rancher down as long as one of its three pods and two of its three nodes remain.
 #
 # Answer (95 % intervals of quorate run):
-#   harvester-control-plane: available 99.9999903 % (99.9999894 to 99.9999911 %)
-#   rancher-etcd: available 99.999946 % (99.999916 to 99.999951 %)
-#   rancher: available 99.999945 % (99.999916 to 99.999951 %)
-#   guest-api: available 99.999944 % (99.999931 to 99.999950 %)
-#   guest-workload: available 99.999654 % (99.999623 to 99.999680 %)
+#   harvester-control-plane: available 99.9999897 % (99.9999888 to 99.9999906 %)
+#   rancher-etcd: available 99.999944 % (99.999916 to 99.999949 %)
+#   rancher: available 99.999943 % (99.999913 to 99.999949 %)
+#   guest-api: available 99.999946 % (99.999915 to 99.999952 %)
+#   guest-workload: available 99.999659 % (99.999633 to 99.999683 %)
 title: Rancher in VMs on the Harvester cluster that it manages
 domains:
   rack: {count: 3}

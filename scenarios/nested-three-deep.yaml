@@ -18,10 +18,10 @@
 # pods, lasts about 3 min when the layer below recovers in 2 min.
 #
 # Answer (95 % intervals of quorate run):
-#   servers: available 99.9999939 % (99.9999917 to 99.9999958 %)
-#   platform-etcd: available 99.998362 % (99.998314 to 99.998404 %)
-#   tenant-etcd: available 99.99786 % (99.99777 to 99.99793 %)
-#   application: available 99.99759 % (99.99750 to 99.99767 %)
+#   servers: available 99.9999948 % (99.9999904 to 99.9999974 %)
+#   platform-etcd: available 99.998381 % (99.998334 to 99.998423 %)
+#   tenant-etcd: available 99.99788 % (99.99779 to 99.99796 %)
+#   application: available 99.99761 % (99.99751 to 99.99769 %)
 title: Three nested clusters, from servers to pods
 domains:
   rack: {count: 3}

@@ -9,9 +9,9 @@
 # Result: The databases stall during every log flood, which adds up to hours per year.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.9578 % (99.9562 to 99.9591 %)
-#   worker-capacity: available 99.9294 % (99.9274 to 99.9314 %)
-#   logging: available 99.9580 % (99.9566 to 99.9592 %)
+#   database: available 99.9579 % (99.9564 to 99.9593 %)
+#   worker-capacity: available 99.9291 % (99.9269 to 99.9312 %)
+#   logging: available 99.9577 % (99.9563 to 99.9590 %)
 title: No storage tiering
 domains:
   datastore:

@@ -16,7 +16,7 @@
 # sometimes holds more than 55 % of its VMs, and its failure then interrupts the service until they restart.
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.99999044 % (99.99998995 to 99.99999089 %)
+#   foundation-management: available 99.99999043 % (99.99998995 to 99.99999089 %)
 #   hosted-control-plane: available 99.9999900 % (99.9999892 to 99.9999905 %)
 #   database: available 99.9999999 % (99.9999972 to 100.0000000 %)
 #   application-capacity: available 99.99993 % (99.99982 to 99.99998 %)

@@ -18,15 +18,15 @@
 # a rack or its switch. The OpenStack control plane is down for only seconds per year.
 #
 # Answer (95 % intervals of quorate run):
-#   small-api: available 99.99837 % (99.99823 to 99.99848 %)
-#   medium-api: available 99.99826 % (99.99806 to 99.99839 %)
-#   large-api: available 99.99814 % (99.99800 to 99.99827 %)
-#   worker-capacity: available 99.99407 % (99.99382 to 99.99427 %)
-#   keystone: available 99.9999287 % (99.9999249 to 99.9999325 %)
-#   nova: available 99.999889 % (99.999875 to 99.999900 %)
-#   neutron: available 99.999889 % (99.999875 to 99.999900 %)
-#   cinder: available 99.999889 % (99.999875 to 99.999900 %)
-#   management-plane: available 99.999889 % (99.999875 to 99.999900 %)
+#   small-api: available 99.99840 % (99.99821 to 99.99856 %)
+#   medium-api: available 99.99834 % (99.99816 to 99.99852 %)
+#   large-api: available 99.99818 % (99.99801 to 99.99835 %)
+#   worker-capacity: available 99.99415 % (99.99391 to 99.99438 %)
+#   keystone: available 99.999928 % (99.999922 to 99.999936 %)
+#   nova: available 99.999885 % (99.999866 to 99.999902 %)
+#   neutron: available 99.999885 % (99.999866 to 99.999902 %)
+#   cinder: available 99.999885 % (99.999866 to 99.999902 %)
+#   management-plane: available 99.999885 % (99.999866 to 99.999902 %)
 title: openCenter reference architecture on OpenStack
 domains:
   feed: {count: 2}

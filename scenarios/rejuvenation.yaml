@@ -21,7 +21,7 @@
 #     infrastructure only 99.854 % (99.843 to 99.864 %)
 #   warm/guest: available 99.720 % (99.708 to 99.732 %)
 #     infrastructure only 99.860 % (99.849 to 99.870 %)
-#   migrate/guest: available 99.744 % (99.732 to 99.753 %)
+#   migrate/guest: available 99.743 % (99.732 to 99.753 %)
 #     infrastructure only 99.883 % (99.874 to 99.891 %)
 #   guests-too-often/guest: available 99.546 % (99.529 to 99.563 %)
 #     infrastructure only 99.860 % (99.843 to 99.875 %)

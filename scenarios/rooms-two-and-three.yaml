@@ -12,8 +12,8 @@
 # are too short for a rebuild. With three rooms, no room holds a majority.
 #
 # Answer (95 % intervals of quorate run):
-#   api-in-two-rooms: available 99.99122 % (99.99103 to 99.99142 %)
-#   api-in-three-rooms: available 99.999873 % (99.999868 to 99.999878 %)
+#   api-in-two-rooms: available 99.99121 % (99.99102 to 99.99141 %)
+#   api-in-three-rooms: available 99.999873 % (99.999868 to 99.999879 %)
 title: A Kubernetes API in two rooms or three, with manual quorum recovery
 domains:
   room:

@@ -10,9 +10,9 @@
 # the logging service is about the same.
 #
 # Answer (95 % intervals of quorate run):
-#   database: available 99.998549 % (99.998520 to 99.998577 %)
-#   worker-capacity: available 99.997808 % (99.997770 to 99.997851 %)
-#   logging: available 99.9552 % (99.9515 to 99.9583 %)
+#   database: available 99.998555 % (99.998525 to 99.998583 %)
+#   worker-capacity: available 99.997809 % (99.997771 to 99.997849 %)
+#   logging: available 99.9548 % (99.9510 to 99.9577 %)
 title: Storage tiering
 # The databases are on NVMe and the logs are on bulk disks. The logs can still fill their own datastore.
 domains:

@@ -8,7 +8,7 @@
 # state with three failed machines.
 #
 # Answer (95 % intervals of quorate run):
-#   two-of-three: available 99.9294 % (99.9260 to 99.9324 %)
+#   two-of-three: available 99.9302 % (99.9283 to 99.9322 %)
 title: Two of three machines with a common-cause failure
 horizon: 10y
 warmUp: 1000h

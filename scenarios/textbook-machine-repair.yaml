@@ -9,7 +9,7 @@
 #     (6 - j) l / (min(j + 1, 2) m)
 #
 # Answer (95 % intervals of quorate run):
-#   four-of-six: available 99.835 % (99.827 to 99.842 %)
+#   four-of-six: available 99.843 % (99.835 to 99.850 %)
 title: Four of six machines with two repairers
 horizon: 10y
 warmUp: 1000h

@@ -7,7 +7,7 @@
 # u = 10 / 1010, which gives 2.922e-4.
 #
 # Answer (95 % intervals of quorate run):
-#   two-of-three: available 99.9704 % (99.9692 to 99.9715 %)
+#   two-of-three: available 99.9715 % (99.9700 to 99.9727 %)
 title: Two of three machines with independent repairs
 horizon: 10y
 warmUp: 1000h

@@ -13,15 +13,15 @@
 # that server for 8 s.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.9961 % (99.9933 to 99.9966 %)
-#   staging-api: available 99.99692 % (99.99686 to 99.99697 %)
-#   prod-api: available 99.99693 % (99.99685 to 99.99699 %)
-#   ml-api: available 99.99693 % (99.99673 to 99.99698 %)
-#   data-api: available 99.99691 % (99.99683 to 99.99696 %)
-#   prod-workers: available 99.9965 % (99.9942 to 99.9967 %)
-#   ml-workers: available 99.99667 % (99.99577 to 99.99674 %)
-#   data-workers: available 99.99667 % (99.99610 to 99.99674 %)
-#   management-plane: available 99.9999829 % (99.9999797 to 99.9999849 %)
+#   dev-api: available 99.9963 % (99.9950 to 99.9966 %)
+#   staging-api: available 99.99690 % (99.99607 to 99.99694 %)
+#   prod-api: available 99.99687 % (99.99655 to 99.99692 %)
+#   ml-api: available 99.99687 % (99.99641 to 99.99693 %)
+#   data-api: available 99.996905 % (99.996864 to 99.996944 %)
+#   prod-workers: available 99.9966 % (99.9953 to 99.9967 %)
+#   ml-workers: available 99.99670 % (99.99620 to 99.99674 %)
+#   data-workers: available 99.9966 % (99.9955 to 99.9967 %)
+#   management-plane: available 99.9999816 % (99.9999789 to 99.9999834 %)
 title: Five clusters on 30 servers with Harvester
 domains:
   feed: {count: 2}

@@ -13,19 +13,19 @@
 # is rare, and adds about 30 min of downtime per year.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.9912 % (99.9895 to 99.9925 %)
-#   staging-api: available 99.99709 % (99.99690 to 99.99728 %)
-#   prod-api: available 99.99717 % (99.99694 to 99.99738 %)
-#   ml-api: available 99.99710 % (99.99695 to 99.99725 %)
-#   data-api: available 99.99704 % (99.99686 to 99.99719 %)
-#   prod-workers: available 99.9927 % (99.9912 to 99.9935 %)
-#   ml-workers: available 99.99258 % (99.99227 to 99.99290 %)
-#   data-workers: available 99.99267 % (99.99237 to 99.99296 %)
-#   keystone: available 99.999929 % (99.999923 to 99.999937 %)
-#   nova: available 99.999896 % (99.999880 to 99.999911 %)
-#   neutron: available 99.999896 % (99.999880 to 99.999911 %)
-#   cinder: available 99.999896 % (99.999880 to 99.999911 %)
-#   management-plane: available 99.999895 % (99.999879 to 99.999911 %)
+#   dev-api: available 99.9909 % (99.9893 to 99.9923 %)
+#   staging-api: available 99.99697 % (99.99676 to 99.99717 %)
+#   prod-api: available 99.99716 % (99.99693 to 99.99737 %)
+#   ml-api: available 99.99714 % (99.99693 to 99.99733 %)
+#   data-api: available 99.99708 % (99.99686 to 99.99730 %)
+#   prod-workers: available 99.9927 % (99.9915 to 99.9935 %)
+#   ml-workers: available 99.99262 % (99.99237 to 99.99289 %)
+#   data-workers: available 99.99254 % (99.99229 to 99.99282 %)
+#   keystone: available 99.999920 % (99.999914 to 99.999926 %)
+#   nova: available 99.999881 % (99.999863 to 99.999896 %)
+#   neutron: available 99.999881 % (99.999863 to 99.999896 %)
+#   cinder: available 99.999881 % (99.999863 to 99.999896 %)
+#   management-plane: available 99.999881 % (99.999863 to 99.999896 %)
 title: Five clusters on 30 servers with OpenStack
 domains:
   feed: {count: 2}

@@ -11,16 +11,16 @@
 # otherwise because of switch failures. Patching and rebalancing are automatic.
 #
 # Answer (95 % intervals of quorate run):
-#   dev-api: available 99.997365 % (99.997331 to 99.997399 %)
-#   staging-api: available 99.997879 % (99.997848 to 99.997910 %)
-#   prod-api: available 99.997850 % (99.997829 to 99.997872 %)
-#   ml-api: available 99.997866 % (99.997836 to 99.997897 %)
-#   data-api: available 99.997825 % (99.997794 to 99.997855 %)
-#   prod-workers: available 99.99613 % (99.99608 to 99.99618 %)
-#   ml-workers: available 99.99532 % (99.99527 to 99.99537 %)
-#   data-workers: available 99.995330 % (99.995285 to 99.995379 %)
-#   supervisor: available 99.99629 % (99.99623 to 99.99633 %)
-#   management-plane: available 99.997016 % (99.996969 to 99.997053 %)
+#   dev-api: available 99.997310 % (99.997269 to 99.997351 %)
+#   staging-api: available 99.997868 % (99.997840 to 99.997895 %)
+#   prod-api: available 99.997840 % (99.997820 to 99.997861 %)
+#   ml-api: available 99.997861 % (99.997836 to 99.997888 %)
+#   data-api: available 99.997825 % (99.997795 to 99.997858 %)
+#   prod-workers: available 99.99612 % (99.99607 to 99.99617 %)
+#   ml-workers: available 99.995316 % (99.995269 to 99.995367 %)
+#   data-workers: available 99.995321 % (99.995278 to 99.995364 %)
+#   supervisor: available 99.996313 % (99.996262 to 99.996359 %)
+#   management-plane: available 99.997042 % (99.997004 to 99.997078 %)
 title: Five clusters on 30 servers with vSphere
 domains:
   feed: {count: 2}
