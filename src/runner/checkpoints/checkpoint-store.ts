@@ -30,8 +30,8 @@ import { groupByKey } from "../../text/format/grouped.ts";
 const INTERVAL_MIN_MS = 500;
 const INTERVAL_MAX_MS = 300_000;
 /**
- * A checkpoint is written early once the pending rows reach this size, in bytes. Rows that wait longer move to
- * the old generation of the heap, which frees them late.
+ * A checkpoint is written early once the pending rows reach this size, in bytes. Rows that wait longer move
+ * to the old generation of the heap, which frees them late.
  */
 const BYTES_MAX = 1 << 21;
 

@@ -34,11 +34,11 @@ export function pilotMarginsOf(
 }
 
 /**
- * Returns `RELATIVE_TOLERANCE` of the smallest downtime among the services that need precision, in seconds per
- * replication. It ignores their floors, and includes the degraded time of a service whose margin is 0.
+ * Returns `RELATIVE_TOLERANCE` of the smallest downtime among the services that need precision, in seconds
+ * per replication. It ignores their floors, and includes the degraded time of a service whose margin is 0.
  *
- * Returns 0 if the total downtime does not tell what matters. That is so if the plan serves other designs too,
- * if the model has data, or if an SLO judges another figure.
+ * Returns 0 if the total downtime does not tell what matters. That is so if the plan serves other designs
+ * too, if the model has data, or if an SLO judges another figure.
  */
 export function finestToleranceOf(
   model: Model,
