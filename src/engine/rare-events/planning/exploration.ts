@@ -143,8 +143,9 @@ export function evenExplorationBranches(
 
 /**
  * Returns the exploring `branches`, reduced in each cell where their weights would make them negligible for a
- * `tolerance` in seconds per replication. This limits the weight, so it also holds in a state whose exposure
- * the pilot has underestimated. Each cell keeps a share for the services that need no precision.
+ * `tolerance` in seconds per replication. The reduction depends on the weight, so it also thins the branches
+ * of a state whose exposure the pilot has underestimated. Each cell keeps a share for the services that need
+ * no precision.
  */
 export function withFewerNegligibleBranches(
   branches: Float64Array,
