@@ -11,7 +11,9 @@ export const FOLDER = join(REPOSITORY, "scenarios");
 export const BUNDLED = readdirSync(FOLDER).filter((name) => name.endsWith(".yaml"));
 
 const plain = (text: string): string => text.replaceAll(/\s+/g, " ").trim();
-const playgroundOf = (name: string) => new PlaygroundSimulator(loadScenario(join(FOLDER, name)).asWritten);
+/** Like `quorate play`, this gives the page the file's name without its folder. */
+const playgroundOf = (name: string) =>
+  new PlaygroundSimulator({ ...loadScenario(join(FOLDER, name)).asWritten, fileName: name });
 const rowsOf = (table) =>
   [...table.querySelectorAll("tbody tr")].map((row) =>
     [...row.children].map((cell) => plain(cell.textContent)),
@@ -86,6 +88,6 @@ export async function expectDownloadsToRun(name: string, inFolder) {
       ["run", download(name, isInjected, inFolder), ...options],
       inFolder(),
     );
-    expect([code, stdout]).toEqual([0, expect.stringContaining("1 replication")]);
+    expect([code, plain(stdout)]).toEqual([0, expect.stringContaining("1 replication")]);
   }
 }
