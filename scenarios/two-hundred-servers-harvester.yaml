@@ -14,18 +14,18 @@
 # control planes to operate, but the loss of one affects 25 hosts rather than 200.
 #
 # Answer (95 % intervals of quorate run):
-#   h1-management: available 99.9999874 % (99.9999846 to 99.9999900 %)
-#   h2-management: available 99.9999876 % (99.9999851 to 99.9999895 %)
-#   h3-management: available 99.9999889 % (99.9999868 to 99.9999902 %)
-#   h4-management: available 99.9999871 % (99.9999843 to 99.9999894 %)
-#   h5-management: available 99.9999889 % (99.9999858 to 99.9999906 %)
-#   h6-management: available 99.9999870 % (99.9999843 to 99.9999887 %)
-#   h7-management: available 99.9999884 % (99.9999858 to 99.9999902 %)
-#   h8-management: available 99.9999893 % (99.9999869 to 99.9999909 %)
-#   kubernetes-api: available 99.999956 % (99.999948 to 99.999961 %)
-#   every-kubernetes-api: available 99.999693 % (99.999674 to 99.999708 %)
-#   worker-capacity: available 99.999975 % (99.999954 to 99.999976 %)
-#   management-plane: available 99.999914 % (99.999900 to 99.999923 %)
+#   h1-management: available 99.9999887 % (99.9999860 to 99.9999904 %)
+#   h2-management: available 99.9999866 % (99.9999836 to 99.9999884 %)
+#   h3-management: available 99.9999882 % (99.9999859 to 99.9999898 %)
+#   h4-management: available 99.9999879 % (99.9999853 to 99.9999903 %)
+#   h5-management: available 99.9999879 % (99.9999852 to 99.9999896 %)
+#   h6-management: available 99.9999874 % (99.9999830 to 99.9999901 %)
+#   h7-management: available 99.9999874 % (99.9999848 to 99.9999891 %)
+#   h8-management: available 99.9999872 % (99.9999831 to 99.9999892 %)
+#   kubernetes-api: available 99.999958 % (99.999947 to 99.999963 %)
+#   every-kubernetes-api: available 99.999697 % (99.999676 to 99.999712 %)
+#   worker-capacity: available 99.999976 % (99.999951 to 99.999977 %)
+#   management-plane: available 99.999909 % (99.999900 to 99.999918 %)
 title: Two hundred servers on Harvester
 domains:
   feed: {count: 2}

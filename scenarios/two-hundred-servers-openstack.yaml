@@ -11,14 +11,14 @@
 # because two of its members share a rack. The region's control plane is down for seconds per year.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99787 % (99.99749 to 99.99817 %)
-#   every-kubernetes-api: available 99.9931 % (99.9924 to 99.9938 %)
-#   worker-capacity: available 99.99744 % (99.99727 to 99.99760 %)
-#   keystone: available 99.999930 % (99.999924 to 99.999936 %)
-#   nova: available 99.999893 % (99.999881 to 99.999905 %)
-#   neutron: available 99.999893 % (99.999881 to 99.999905 %)
-#   cinder: available 99.999893 % (99.999881 to 99.999905 %)
-#   management-plane: available 99.999893 % (99.999881 to 99.999905 %)
+#   kubernetes-api: available 99.99778 % (99.99755 to 99.99802 %)
+#   every-kubernetes-api: available 99.9929 % (99.9919 to 99.9935 %)
+#   worker-capacity: available 99.99739 % (99.99723 to 99.99754 %)
+#   keystone: available 99.999925 % (99.999919 to 99.999932 %)
+#   nova: available 99.999886 % (99.999872 to 99.999899 %)
+#   neutron: available 99.999886 % (99.999872 to 99.999899 %)
+#   cinder: available 99.999886 % (99.999872 to 99.999899 %)
+#   management-plane: available 99.999886 % (99.999872 to 99.999899 %)
 title: Two hundred servers on OpenStack
 domains:
   feed: {count: 2}

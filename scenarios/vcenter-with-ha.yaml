@@ -12,9 +12,9 @@
 # factor of several hundred, compared with no high availability.
 #
 # Answer (95 % intervals of quorate run):
-#   kubernetes-api: available 99.99999903 % (99.99999886 to 99.99999911 %)
+#   kubernetes-api: available 99.99999906 % (99.99999888 to 99.99999914 %)
 #   worker-capacity: available 100.00000000 % (99.99999981 to 100.00000000 %)
-#   management-plane: available 99.999893 % (99.999882 to 99.999902 %)
+#   management-plane: available 99.999894 % (99.999882 to 99.999902 %)
 title: vCenter with high availability
 people:
   engineers: {count: 2}

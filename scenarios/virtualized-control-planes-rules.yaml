@@ -21,11 +21,11 @@
 # - `pinned` keeps the members apart, and lets each migrate within its rack. It loses about a second a year.
 #
 # Answer (95 % intervals of quorate run):
-#   required-api: available 99.9999978 % (99.9999941 to 99.9999982 %)
-#   preferred-api: available 99.99985 % (99.99978 to 99.99990 %)
-#   spread-api: available 99.99987 % (99.99973 to 99.99990 %)
-#   pinned-api: available 99.9999974 % (99.9999905 to 99.9999981 %)
-#   hosting-management: available 99.9999902 % (99.9999870 to 99.9999923 %)
+#   required-api: available 99.9999978 % (99.9999940 to 99.9999982 %)
+#   preferred-api: available 99.99987 % (99.99980 to 99.99991 %)
+#   spread-api: available 99.99987 % (99.99970 to 99.99991 %)
+#   pinned-api: available 99.9999981 % (99.9999944 to 99.9999984 %)
+#   hosting-management: available 99.9999899 % (99.9999875 to 99.9999915 %)
 title: Required and preferred anti-affinity, and topology spread
 domains:
   rack: {count: 3}

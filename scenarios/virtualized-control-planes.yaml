@@ -14,12 +14,12 @@
 # about a fifth of each API's downtime. The shared storage array causes the rest.
 #
 # Answer (95 % intervals of quorate run):
-#   api-a: available 99.99816 % (99.99801 to 99.99831 %)
-#   api-b: available 99.99813 % (99.99795 to 99.99829 %)
-#   api-c: available 99.99814 % (99.99798 to 99.99828 %)
-#   api-d: available 99.99810 % (99.99786 to 99.99828 %)
-#   all-apis: available 99.99707 % (99.99683 to 99.99730 %)
-#   hosting-management: available 99.9999891 % (99.9999856 to 99.9999913 %)
+#   api-a: available 99.99817 % (99.99803 to 99.99830 %)
+#   api-b: available 99.99802 % (99.99784 to 99.99820 %)
+#   api-c: available 99.99810 % (99.99798 to 99.99822 %)
+#   api-d: available 99.99799 % (99.99778 to 99.99818 %)
+#   all-apis: available 99.99698 % (99.99677 to 99.99718 %)
+#   hosting-management: available 99.9999910 % (99.9999882 to 99.9999928 %)
 title: Control plane VMs of four clusters on one hosting cluster
 domains:
   rack: {count: 3}
