@@ -14,7 +14,9 @@ const DIP = "mtbf: 12 per year, repair: 1m";
 const rate = 12 / YEAR;
 const twoDips = 2 * 12 * rate * 60 * 7230;
 const INSPECTION = feeds(DIP, "2h", "changes: {inspection: {to: feed, every: 1y, takes: 2h}}");
-const duringInspections = twoDips + 2 * 7200 * rate * 7260;
+// Two dips that are t apart in one inspection share 7260 - t seconds of downtime.
+const sharedByDips = rate ** 2 * ((7200 ** 2 * 7260) / 2 - 7200 ** 3 / 6);
+const duringInspections = twoDips + 2 * (7200 * rate * 7260 - sharedByDips);
 const UPDATE = `
 clusters:
   c:
