@@ -1,6 +1,6 @@
 /**
  * An undo log for large arrays that change little after a mark (a savepoint). It saves each row before its
- * first change, so a rollback restores only those rows.
+ * first change, so a rollback restores only those rows. If many rows change, it copies the arrays instead.
  */
 import type { Arena } from "./arena.ts";
 
@@ -9,6 +9,19 @@ type Values = Float64Array | Int32Array | Uint8Array;
 /** The number of values up to which a copy loop is faster than `TypedArray.set`. */
 const LOOP_COPY_MAX = 32;
 
+/** Returns the time that `TypedArray.set` takes for `values`, in units of the time to log one value. */
+function timeToCopy(values: number): number {
+  return 4 + values / 32;
+}
+
+/** What a journal has saved for one mark. */
+interface SavedForMark {
+  rows: number;
+  /** The copies of the arrays. They are current only while `copiedAtDepth` is the depth of this mark. */
+  copies: Values[] | undefined;
+  earlierCopiedAtDepth: number;
+}
+
 /**
  * The nested marks (savepoints) that a set of journals share. A rollback visits only the journals that have
  * changed.
@@ -16,13 +29,16 @@ const LOOP_COPY_MAX = 32;
 export class Savepoints {
   /** The number of marks that are currently set. */
   depth = 0;
-  /** The journals whose logs are not empty, in the order of their first records. */
+  /** The journals that have saved anything, in the order in which they first did. */
   readonly changed: UndoJournal[] = [];
 
   /** Restores all journaled rows to their values at the most recent mark, and removes that mark. */
   rollBack(): void {
     const { changed } = this;
-    for (let i = changed.length - 1; i >= 0; i--) if (changed[i].restoreRows() === 0) changed.pop();
+    for (let i = changed.length - 1; i >= 0; i--) {
+      changed[i].restore();
+      if (changed[i].isEmpty) changed.pop();
+    }
     this.depth--;
   }
 }
@@ -48,6 +64,11 @@ export class UndoJournal {
    */
   private log = new Float64Array(256);
   private length = 0;
+  /** The depth of the innermost mark for which the arrays were copied, or 0. That mark needs no more rows. */
+  private copiedAtDepth = 0;
+  /** Logging more rows than this would be slower than copying, so the waste is at most one copy. */
+  private readonly rowsBeforeCopy: number;
+  private readonly savedByDepth: SavedForMark[] = [];
 
   /** Creates a journal whose arrays each have `rows` rows of `width` values, allocated from `arena`. */
   constructor(arena: Arena, marks: Savepoints, rows: number, width: number) {
@@ -55,6 +76,12 @@ export class UndoJournal {
     this.savedAtDepth = new Uint16Array(rows);
     this.arena = arena;
     this.width = width;
+    this.rowsBeforeCopy = Math.ceil(timeToCopy(rows * width) / Math.min(width, timeToCopy(width))) - 1;
+  }
+
+  /** Whether nothing has been saved for any mark. */
+  get isEmpty(): boolean {
+    return this.length === 0 && this.copiedAtDepth === 0;
   }
 
   /** Allocates a zeroed array of doubles whose changes this undo log can roll back. */
@@ -87,19 +114,24 @@ export class UndoJournal {
    */
   changing(row: number): void {
     const { depth } = this.marks;
-    if (depth !== 0 && this.savedAtDepth[row] < depth) this.saveRow(row);
+    if (this.copiedAtDepth < depth && this.savedAtDepth[row] < depth) this.save(row);
   }
 
-  /**
-   * Restores the rows that were saved since the most recent mark, and removes their records from the end of
-   * the log. Returns the remaining length of the log.
-   */
-  restoreRows(): number {
+  /** Restores what was saved since the most recent mark, and removes its records from the end of the log. */
+  restore(): void {
+    const { depth } = this.marks;
+    if (depth >= this.savedByDepth.length) return;
+    const saved = this.savedByDepth[depth];
+    if (this.copiedAtDepth === depth) this.restoreCopies(saved);
+    if (saved.rows > 0) this.restoreRows(saved.rows);
+    saved.rows = 0;
+  }
+
+  private restoreRows(count: number): void {
     const { log, width, doubles, integers, bytes } = this;
     const size = this.recordSize();
-    while (this.length > 0) {
+    for (let left = count; left > 0; left--) {
       const row = log[this.length - 1] | 0;
-      if (this.savedAtDepth[row] !== this.marks.depth) break;
       this.length -= size;
       let at = this.length;
       if (width === 1) {
@@ -114,11 +146,40 @@ export class UndoJournal {
       }
       this.savedAtDepth[row] = log[at];
     }
-    return this.length;
+  }
+
+  private save(row: number): void {
+    const { savedByDepth } = this;
+    const { depth } = this.marks;
+    if (this.isEmpty) this.marks.changed.push(this);
+    while (savedByDepth.length <= depth)
+      savedByDepth.push({ rows: 0, copies: undefined, earlierCopiedAtDepth: 0 });
+    const saved = savedByDepth[depth];
+    if (saved.rows === this.rowsBeforeCopy) {
+      this.saveCopies(saved);
+      return;
+    }
+    saved.rows++;
+    this.saveRow(row);
+  }
+
+  /** The copies include the changes to the rows in the log, so a rollback must restore those rows last. */
+  private saveCopies(saved: SavedForMark): void {
+    const { arrays } = this;
+    const { copies } = saved;
+    if (copies === undefined) saved.copies = arrays.map((array) => array.slice());
+    else for (let i = 0; i < arrays.length; i++) copies[i].set(arrays[i]);
+    saved.earlierCopiedAtDepth = this.copiedAtDepth;
+    this.copiedAtDepth = this.marks.depth;
+  }
+
+  private restoreCopies({ copies, earlierCopiedAtDepth }: SavedForMark): void {
+    const { arrays } = this;
+    for (let i = 0; i < arrays.length; i++) arrays[i].set((copies as Values[])[i]);
+    this.copiedAtDepth = earlierCopiedAtDepth;
   }
 
   private saveRow(row: number): void {
-    if (this.length === 0) this.marks.changed.push(this);
     if (this.length + this.recordSize() > this.log.length) this.grow();
     const { log, width, doubles, integers, bytes } = this;
     let at = this.length;
@@ -151,7 +212,6 @@ export class UndoJournal {
 
 /** Copies `count` values from index `first` of `from` to index `at` of `to`. */
 function copy(from: Values, first: number, to: Values, at: number, count: number): void {
-  if (count === from.length) to.set(from, at);
-  else if (count > LOOP_COPY_MAX) to.set(from.subarray(first, first + count), at);
+  if (count > LOOP_COPY_MAX) to.set(from.subarray(first, first + count), at);
   else for (let i = 0; i < count; i++) to[at + i] = from[first + i];
 }

@@ -68,3 +68,32 @@ ciTest("rolling back to a mark restores the exact state at that mark, also with 
     { seed: 1, numRuns: 40 },
   );
 });
+
+test.each([1, 5, 96])("nested rollbacks are exact whether few or many rows of %i values change", (width) => {
+  const rows = 200;
+  const arrays = new StateArrays();
+  const journal = arrays.journal(rows, width);
+  const columns = [journal.float64(), journal.int32(), journal.uint8()];
+  const contents = () => columns.map((column) => Buffer.from(column.slice().buffer));
+  let writes = 0;
+  const write = (count) => {
+    for (let i = 0; i < count; i++) {
+      const row = (7 * ++writes) % rows;
+      journal.changing(row);
+      for (const column of columns) column.fill(writes, row * width, (row + 1) * width);
+    }
+  };
+  const branch = (depth) => {
+    for (const count of [0, 2, rows]) {
+      const before = contents();
+      arrays.mark();
+      write(count);
+      if (depth < 3) branch(depth + 1);
+      write(count);
+      arrays.rollBack();
+      expect(contents().map((bytes, i) => bytes.equals(before[i]))).toEqual([true, true, true]);
+    }
+  };
+  write(rows);
+  branch(1);
+});
