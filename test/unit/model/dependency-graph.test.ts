@@ -32,6 +32,24 @@ services: {control: {needs: [a, b]}}`,
     expect(pointsOf(name)).toEqual(["a-1", "b-1", "control", "host-01", "host-02"]);
 });
 
+test("the functions for two placements keep their own answers when they are called in turn", () => {
+  const model = modelFor(
+    `
+only: infrastructure
+clusters:
+  prod: {platform: proxmox, management: none, hosts: {host: 3}, instances: {a: 1}}
+services: {app: {needs: a}}`,
+    {},
+  );
+  const search = new SinglePointSearch(dependencyGraphOf(model), {
+    isFollowed: () => true,
+    isPoint: (node) => node < model.hosts.length,
+  });
+  const [first, second] = [0, 2].map((host) => search.under({ hostOf: Int32Array.of(host) }));
+  const app = allComponentNames(model).indexOf("app");
+  expect([first(app), second(app), first(app)]).toEqual([[0], [2], [0]]);
+});
+
 test("a common cause is a single point of a group if it strikes enough members", () => {
   const scenario = `
 only: infrastructure

@@ -35,7 +35,6 @@ export function nodeOfMember(
   member: number,
   { hostOf, replicaHostOf = sets.fixedHostOf, storeOf }: Placement,
 ): number {
-  if (!isIndirect(dependency)) return member;
   switch (dependency.kind) {
     case "host":
       return hostOf[member];
@@ -49,6 +48,8 @@ export function nodeOfMember(
       return dependency.witness !== NONE && member >= sets.firstWitness[dependency.set]
         ? dependency.witness
         : replicaHostOf[member];
+    default:
+      return member;
   }
 }
 

@@ -22,18 +22,28 @@ interface Found {
 }
 
 const NO_POINTS: readonly number[] = [];
+const UNPLACED: Found = { points: NO_POINTS, isFixed: true, cycleDepth: Infinity };
 
 export class SinglePointSearch {
   private readonly graph: DependencyGraph;
   private readonly scope: SinglePointScope;
-  private readonly fixed: (Found | undefined)[];
+  /** For each node that has been searched, its dependencies that are in the scope. */
+  private readonly followed: (readonly Dependency[] | undefined)[];
+  /** The cached answer for each node, and the last `generation` in which it holds. */
+  private readonly known: (Found | undefined)[];
+  private readonly knownUntil: Float64Array;
+  /** Rises whenever the search turns to another placement. */
+  private generation = 0;
+  private current: { readonly placement: Placement } | undefined;
   /** A counter for each node. All are 0 except while lists of points are merged. */
   private readonly counts: Int32Array;
 
   constructor(graph: DependencyGraph, scope: SinglePointScope) {
     this.graph = graph;
     this.scope = scope;
-    this.fixed = new Array(graph.nodes.length).fill(undefined);
+    this.followed = new Array(graph.nodes.length).fill(undefined);
+    this.known = new Array(graph.nodes.length).fill(undefined);
+    this.knownUntil = new Float64Array(graph.nodes.length);
     this.counts = new Int32Array(graph.nodes.length);
   }
 
@@ -42,40 +52,47 @@ export class SinglePointSearch {
    * caches its answers, so `placement` must not change while it is in use.
    */
   under(placement: Placement): (node: number) => readonly number[] {
-    const known = this.fixed.slice();
-    const visit = (node: number, depth: number): Found => {
-      const earlier = known[node];
-      if (earlier !== undefined) return earlier;
-      known[node] = { points: NO_POINTS, isFixed: false, cycleDepth: depth };
-      const found = this.search(node, placement, (member) => visit(member, depth + 1));
-      if (found.cycleDepth < depth) {
-        known[node] = undefined;
-        return found;
-      }
-      const finished = found.cycleDepth === Infinity ? found : { ...found, cycleDepth: Infinity };
-      known[node] = finished;
-      if (found.isFixed) this.fixed[node] = finished;
-      return finished;
+    const own = { placement };
+    return (node) => {
+      if (this.current !== own) this.generation++;
+      this.current = own;
+      return this.visit(node, placement, 0).points;
     };
-    return (node) => visit(node, 0).points;
   }
 
-  private search(node: number, placement: Placement, visit: (member: number) => Found): Found {
+  private visit(node: number, placement: Placement, depth: number): Found {
+    const { known, knownUntil, generation } = this;
+    if (knownUntil[node] >= generation) return known[node] as Found;
+    known[node] = { points: NO_POINTS, isFixed: false, cycleDepth: depth };
+    knownUntil[node] = generation;
+    const found = this.search(node, placement, depth);
+    if (found.cycleDepth < depth) {
+      knownUntil[node] = 0;
+      return found;
+    }
+    const finished = found.cycleDepth === Infinity ? found : { ...found, cycleDepth: Infinity };
+    known[node] = finished;
+    if (found.isFixed) knownUntil[node] = Infinity;
+    return finished;
+  }
+
+  private search(node: number, placement: Placement, depth: number): Found {
     const { graph, scope } = this;
     let points = scope.isPoint(node) ? [node] : NO_POINTS;
     let isFixed = true;
     let cycleDepth = Infinity;
-    for (const dependency of graph.owned[node]) {
-      if (!scope.isFollowed(dependency)) continue;
+    this.followed[node] ??= graph.owned[node].filter(scope.isFollowed);
+    for (const dependency of this.followed[node]) {
       isFixed &&= !dependsOnPlacement(graph, dependency);
-      const ofMembers = dependency.members.map((member) => {
-        const target = nodeOfMember(graph, dependency, member, placement);
-        if (target === NONE) return NO_POINTS;
-        const found = visit(target);
+      const { members } = dependency;
+      const ofMembers = new Array<readonly number[]>(members.length);
+      for (let i = 0; i < members.length; i++) {
+        const target = nodeOfMember(graph, dependency, members[i], placement);
+        const found = target === NONE ? UNPLACED : this.visit(target, placement, depth + 1);
         isFixed &&= found.isFixed;
         cycleDepth = Math.min(cycleDepth, found.cycleDepth);
-        return found.points;
-      });
+        ofMembers[i] = found.points;
+      }
       points = this.union(points, this.fatalPoints(dependency, ofMembers));
     }
     return { points, isFixed, cycleDepth };
