@@ -70,12 +70,13 @@ export class GhostVmStopper {
    * Starts the timer that stops the ghost VMs of `cluster` if it has any, and cancels the timer otherwise.
    */
   update(cluster: number): void {
-    const { model, engine, events } = this.context;
+    const { model, engine, events, state } = this.context;
     const { queue, streams } = engine;
     const { hosts, recovery, kubernetes } = model.clusters[cluster];
     if (kubernetes !== undefined) return;
     const timer = this.timer + cluster;
-    const hasGhosts = hosts.some((host) => this.ghostsOn(host).length > 0);
+    const areAllConnected = state.totals.connected[cluster] === state.totals.up[cluster];
+    const hasGhosts = !areAllConnected && hosts.some((host) => this.ghostsOn(host).length > 0);
     if (hasGhosts === queue.isPending(timer)) return;
     if (hasGhosts) {
       const isNoticed = recovery.whenSilent !== "leave";
