@@ -174,14 +174,18 @@ export class RollingUpdates implements StageRunner {
     const { maxSurge, maxUnavailable } = pods.workloadOf(replicas[0]);
     const isReady = (replica: number): boolean => pods.isReadyPod(pods.current[replica]);
     const hasSurge = (replica: number): boolean => pods.surge[replica] !== NONE;
+    let allowance = maxUnavailable;
+    let surges = 0;
+    for (const replica of replicas) {
+      if (this.isOutdated(replica)) surges += Number(hasSurge(replica));
+      else if (!isReady(replica)) allowance--;
+    }
+    if (surges === maxSurge && allowance <= 0) return;
     const outdated = this.inOrderOfRemoval(replicas.filter((replica) => this.isOutdated(replica)));
     const [ready, unready] = [outdated.filter(isReady), outdated.filter((replica) => !isReady(replica))];
-    let allowance = maxUnavailable;
-    for (const replica of replicas) if (!this.isOutdated(replica) && !isReady(replica)) allowance--;
     // Surge pods go first to the unready pods that exceed the `maxUnavailable` allowance. The first `inPlace`
     // unready pods fit within the allowance and are replaced directly, so they get surge pods last.
     const inPlace = Math.max(0, allowance);
-    let surges = outdated.filter(hasSurge).length;
     for (const replica of [...unready.slice(inPlace), ...ready.toReversed(), ...unready.slice(0, inPlace)]) {
       if (surges === maxSurge) break;
       if (hasSurge(replica)) continue;
@@ -189,6 +193,7 @@ export class RollingUpdates implements StageRunner {
       this.beginWork(replica);
       this.workloads.addSurge(replica);
     }
+    if (allowance <= 0) return;
     for (const replica of [...unready, ...ready.sort((a, b) => Number(hasSurge(a)) - Number(hasSurge(b)))]) {
       if (allowance-- <= 0) break;
       this.replace(replica, this.workloads.desired[replica]);
