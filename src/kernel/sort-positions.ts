@@ -4,6 +4,9 @@
  * linear time, about a tenth of that of `TypedArray.sort` with a comparator.
  */
 
+/** The largest range for which insertion sort is faster than `TypedArray.sort` with a comparator. */
+const INSERTION_SORT_MAX = 16;
+
 /**
  * Fills `order` with the indexes 0 to `order.length` - 1, sorted by ascending `values`, which may include
  * Infinity. `scratch` is overwritten, and must be two elements longer than `order`.
@@ -27,6 +30,25 @@ export function argsortInto(order: Int32Array, values: Float64Array, scratch: In
     const value = values[position];
     let at = i;
     for (; at > 0 && values[order[at - 1]] > value; at--) order[at] = order[at - 1];
+    order[at] = position;
+  }
+}
+
+/** Sorts the entries of `order` from `first` to before `end`. `compare` must not report ties. */
+export function sortRange(
+  order: Int32Array,
+  first: number,
+  end: number,
+  compare: (a: number, b: number) => number,
+): void {
+  if (end - first > INSERTION_SORT_MAX) {
+    order.subarray(first, end).sort(compare);
+    return;
+  }
+  for (let i = first + 1; i < end; i++) {
+    const position = order[i];
+    let at = i;
+    for (; at > first && compare(order[at - 1], position) > 0; at--) order[at] = order[at - 1];
     order[at] = position;
   }
 }

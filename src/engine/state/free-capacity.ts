@@ -46,6 +46,12 @@ export class FreeCapacityIndexes {
    * plus a last one for the hosts in no rack.
    */
   private readonly ofRule: readonly (DisjointCapacityIndexes | undefined)[];
+  /** Scratch space for `withOthers`, which runs for most placements. */
+  private readonly collected: CapacityIndex[] = [];
+  private readonly collect = (index: CapacityIndex): boolean => {
+    this.collected.push(index);
+    return false;
+  };
 
   constructor(model: Model, arrays: StateArrays, rules: PlacementRuleTracker) {
     this.model = model;
@@ -115,12 +121,9 @@ export class FreeCapacityIndexes {
     const rule = this.rules.ofInstance.items[position];
     const many = MAX_PLACE_SHARE * clusterHostsOfRule(this.model, this.model.rules[rule]).length;
     if (this.rules.placesBetween(rule, least, limit) > Math.min(most, many)) return undefined;
-    const found: CapacityIndex[] = [];
-    this.isAnyWithOthers(position, least, limit, (index) => {
-      found.push(index);
-      return false;
-    });
-    return found;
+    this.collected.length = 0;
+    this.isAnyWithOthers(position, least, limit, this.collect);
+    return this.collected.slice();
   }
 
   /**
@@ -143,25 +146,35 @@ export class FreeCapacityIndexes {
     const rule = rules.ofInstance.items[position];
     const indexes = this.ofRule[rule] as DisjointCapacityIndexes;
     const { owners: counts, first, next } = rules.byCount[rule] as QueueSet;
-    const passes = (place: number) => {
-      const index = indexes[place];
-      const others = index.isEmpty ? NONE : rules.othersAt(position, index.hosts[0]);
-      return others >= least && others < limit && test(index);
-    };
     const at = rules.at[position];
     const to = rules.to[position];
     const end = Math.min(limit, rules.mostAtOnePlace(rule) + 1);
     for (let count = counts.next(least, end); count !== NONE; count = counts.next(count + 1, end)) {
       for (let place = first[count]; place !== NONE; place = next[place]) {
-        if (place !== at && place !== to && passes(place)) return true;
+        if (place !== at && place !== to && this.passes(indexes[place], position, least, limit, test))
+          return true;
       }
     }
     // The loop above looks up failure domains by how many instances they hold. That count includes this
     // instance in its current domain (`at`) and its migration target (`to`), so the loop skipped both. Check
     // whether either can take the instance. Last, try the hosts that are in none of the rule's domains.
     return (
-      (at !== NONE && passes(at)) || (to !== at && to !== NONE && passes(to)) || passes(indexes.length - 1)
+      (at !== NONE && this.passes(indexes[at], position, least, limit, test)) ||
+      (to !== at && to !== NONE && this.passes(indexes[to], position, least, limit, test)) ||
+      this.passes(indexes[indexes.length - 1], position, least, limit, test)
     );
+  }
+
+  /** Returns whether the place with the hosts of `index` meets the conditions of `isAnyWithOthers`. */
+  private passes(
+    index: CapacityIndex,
+    position: number,
+    least: number,
+    limit: number,
+    test: (index: CapacityIndex) => boolean,
+  ): boolean {
+    const others = index.isEmpty ? NONE : this.rules.othersAt(position, index.hosts[0]);
+    return others >= least && others < limit && test(index);
   }
 }
 

@@ -160,7 +160,11 @@ export class PlacementRuleTracker {
       this.atBoth.move(rule, this.at[i], at);
       this.atBoth.move(rule, this.to[i] === this.at[i] ? NONE : this.to[i], to === at ? NONE : to);
       if (this.byCount[rule] !== undefined) {
-        for (const place of [this.at[i], this.to[i], at, to]) this.regroupPlace(rule, place);
+        // Only the last call for a place would have an effect.
+        if (this.at[i] !== this.to[i]) this.regroupPlace(rule, this.at[i]);
+        this.regroupPlace(rule, this.to[i]);
+        if (at !== to) this.regroupPlace(rule, at);
+        this.regroupPlace(rule, to);
       }
       this.broken.set(rule, !this.willBeSatisfied(rule));
       this.at[i] = at;

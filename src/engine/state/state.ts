@@ -113,6 +113,7 @@ export class ClusterState extends HostCapacity {
   instanceLinked = (_instance: number): void => {};
   /** The settings of each instance: those of its group, with any overrides for that replica applied. */
   private readonly groups: readonly InstanceGroup[];
+  private readonly clusters: Int32Array;
   private readonly positionOfHost: Int32Array;
   /** The undo log of the phase and the placement of each instance. */
   private readonly instanceJournal: UndoJournal;
@@ -155,6 +156,7 @@ export class ClusterState extends HostCapacity {
     this.groups = model.instances.map(({ group, variant }) =>
       groupSettingsForReplica(model.groups[group], variant),
     );
+    this.clusters = Int32Array.from(this.groups, ({ cluster }) => cluster);
     this.positionOfHost = new Int32Array(hosts);
     for (const cluster of model.clusters) {
       cluster.hosts.forEach((host, position) => {
@@ -192,7 +194,7 @@ export class ClusterState extends HostCapacity {
   }
 
   clusterOf(instance: number): number {
-    return this.groupOf(instance).cluster;
+    return this.clusters[instance];
   }
 
   /** Returns the datastore that holds the disk of `instance`, or -1 if there is none. */

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
-import { expect } from "vitest";
-import { argsortInto } from "../../../src/kernel/sort-positions.ts";
+import { expect, test } from "vitest";
+import { argsortInto, sortRange } from "../../../src/kernel/sort-positions.ts";
 import { ciTest } from "../../support/cases.ts";
 
 ciTest("positions are sorted by ascending value, with ties in their original order", async () => {
@@ -19,3 +19,13 @@ ciTest("positions are sorted by ascending value, with ties in their original ord
     { seed: 1 },
   );
 });
+
+test.each([0, 1, 2, 16, 17, 40])(
+  "a range of %i entries is sorted, and the others stay in place",
+  (length) => {
+    const range = Array.from({ length }, (_, i) => (11 * i + 30) % 41);
+    const order = Int32Array.of(-1, ...range, 99);
+    sortRange(order, 1, 1 + length, (a, b) => b - a);
+    expect([...order]).toEqual([-1, ...range.toSorted((a, b) => b - a), 99]);
+  },
+);

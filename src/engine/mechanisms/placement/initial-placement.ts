@@ -65,9 +65,11 @@ export function placeAllInstances(context: MechanismContext, placers: InitialPla
  */
 function placingOrder({ model, state }: MechanismContext, cluster: number): readonly number[] {
   const { instances } = model.clusters[cluster];
+  if (!state.ranks.isRandom || instances.every((each) => model.instances[each].beginsOn === undefined))
+    return instances;
   const free = model.hosts.length + 1;
   const choices = (instance: number) => model.instances[instance].beginsOn?.length ?? free;
-  return state.ranks.isRandom ? instances.toSorted((a, b) => choices(a) - choices(b)) : instances;
+  return instances.toSorted((a, b) => choices(a) - choices(b));
 }
 
 function firstHost({ model }: MechanismContext, placement: HostSelector, instance: number): number {

@@ -7,7 +7,7 @@
  * is requested again.
  */
 import type { StateArrays } from "../../../kernel/arrays.ts";
-import { argsortInto } from "../../../kernel/sort-positions.ts";
+import { argsortInto, sortRange } from "../../../kernel/sort-positions.ts";
 
 /** The sentinel load of a host that does not take part in rebalancing. */
 export const EXCLUDED_HOST_LOAD = Infinity;
@@ -120,7 +120,7 @@ export class HostLoads {
     let count = 0;
     for (let position = 0; position < load.length; position++)
       if (load[position] > limit && load[position] !== EXCLUDED_HOST_LOAD) positions[count++] = position;
-    if (count > 1) positions.subarray(0, count).sort((a, b) => load[a] - load[b] || this.compareTied(a, b));
+    if (count > 1) sortRange(positions, 0, count, (a, b) => load[a] - load[b] || this.compareTied(a, b));
     return count;
   }
 
@@ -129,7 +129,7 @@ export class HostLoads {
     argsortInto(ranking, load, this.scratch);
     for (let first = 0, end = 1; end <= ranking.length; end++) {
       if (end < ranking.length && load[ranking[end]] === load[ranking[first]]) continue;
-      if (end - first > 1) ranking.subarray(first, end).sort(this.compareTied);
+      if (end - first > 1) sortRange(ranking, first, end, this.compareTied);
       first = end;
     }
     this.isSorted[0] = 1;

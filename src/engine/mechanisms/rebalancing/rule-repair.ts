@@ -103,11 +103,16 @@ export class RuleRepairPlanner {
     const key = 2 * rules.at[position] + Math.sign(state.draining[state.hostOf[instance]]);
     let isDeadEnd = this.isDeadEnd.get(key);
     if (isDeadEnd === undefined) {
-      isDeadEnd = !model.clusters[cluster].hosts.some(
-        (host) => state.isOpenAndManageable(host) && rules.allows(position, host),
-      );
+      isDeadEnd = !this.allowsAnyHost(position, cluster);
       this.isDeadEnd.set(key, isDeadEnd);
     }
     return isDeadEnd;
+  }
+
+  private allowsAnyHost(position: number, cluster: number): boolean {
+    const { model, state } = this.context;
+    return model.clusters[cluster].hosts.some(
+      (host) => state.isOpenAndManageable(host) && state.rules.allows(position, host),
+    );
   }
 }

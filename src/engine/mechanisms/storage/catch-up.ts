@@ -73,7 +73,10 @@ export class ReplicaCatchUp {
   /** Returns the replicas whose durability components are on `host`. */
   protectedBy(host: number): number[] {
     const { degraded, durableOn } = this.replicas;
-    return degraded.between(0, durableOn.length).filter((replica) => durableOn[replica] === host);
+    const replicas: number[] = [];
+    for (let replica = degraded.next(0); replica !== NONE; replica = degraded.next(replica + 1))
+      if (durableOn[replica] === host) replicas.push(replica);
+    return replicas;
   }
 
   /** Schedules the catch-up of the replicas of `set` that are reachable again but out of date. */

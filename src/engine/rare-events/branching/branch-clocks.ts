@@ -147,7 +147,7 @@ export class BranchScheduler extends Listener {
   /** The branches that must start now. The event loop pauses while there are any. */
   private due: BranchStart[] = [];
   /** The clocks whose sources have changed their relevance in the current event. */
-  private readonly outdated = new Set<number>();
+  private readonly outdated: number[] = [];
 
   constructor(
     context: MechanismContext,
@@ -168,8 +168,9 @@ export class BranchScheduler extends Listener {
     this.relevance = relevance;
     this.shares = new StreamShares(arrays, branchStreams, relevance, (stream) => {
       const { clock } = branchStreams[stream];
+      if (this.outdated.includes(clock)) return;
       this.settle(clock);
-      this.outdated.add(clock);
+      this.outdated.push(clock);
     });
     this.followsCopies = strata.isDeep === true && copies.isWatching;
     this.sectors = sectorsOf(model);
@@ -232,7 +233,7 @@ export class BranchScheduler extends Listener {
     this.clearPending();
     this.restartCountdowns();
     if (this.rule.followsRelevance) this.relevance.begin();
-    this.outdated.clear();
+    this.outdated.length = 0;
     this.openClasses();
   }
 
@@ -318,9 +319,9 @@ export class BranchScheduler extends Listener {
 
   followRelevance(): void {
     this.relevance.update();
-    if (this.outdated.size === 0) return;
+    if (this.outdated.length === 0) return;
     for (const clock of this.outdated) this.reschedule(clock);
-    this.outdated.clear();
+    this.outdated.length = 0;
   }
 
   /**

@@ -250,8 +250,8 @@ export class RelevanceTracker extends Listener {
     this.nodeJournal.changing(node);
     const changed = removed ^ added;
     let roles = this.roles[node] & ~changed;
-    for (let role = 0; changed >> role !== 0; role++) {
-      if (((changed >> role) & 1) === 0) continue;
+    for (let left = changed; left !== 0; left &= left - 1) {
+      const role = 31 - Math.clz32(left & -left);
       const counts = this.roleCounts[role];
       counts[node] += (added >> role) & 1 ? 1 : -1;
       if (counts[node] > 0) roles |= 1 << role;
