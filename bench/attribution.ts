@@ -3,11 +3,25 @@
 import { parse, stringify } from "yaml";
 import { Simulation } from "../src/engine/simulation.ts";
 import { estate } from "./answers/scenarios.ts";
-import { profileFractions } from "./measure.ts";
+import { median, profileFractions } from "./measure.ts";
 import { modelOf } from "./sites.ts";
 
-/** Returns the milliseconds of attribution for one loss of power in an estate of `hosts`. */
-export async function siteLossAttribution(hosts: number): Promise<number> {
+/** One profile has only a few hundred samples, so the result is the median of this many pairs. */
+const PAIRS = 7;
+
+/**
+ * Returns the time of attribution for one loss of power with `large` hosts, relative to `small` hosts. The two
+ * take turns, because the speed of a shared core drifts.
+ */
+export async function siteLossAttributionRatio(large: number, small: number): Promise<number> {
+  const [timeLarge, timeSmall] = [large, small].map(attributionTimer);
+  const ratios: number[] = [];
+  while (ratios.length < PAIRS) ratios.push((await timeLarge()) / (await timeSmall()));
+  return median(ratios);
+}
+
+/** Returns a function that measures the milliseconds of attribution for one such loss. */
+function attributionTimer(hosts: number): () => Promise<number> {
   const script = [{ at: "1h", fail: "feed", for: "2h" }];
   const simulation = new Simulation(
     modelOf(
@@ -23,11 +37,8 @@ export async function siteLossAttribution(hosts: number): Promise<number> {
     elapsed = performance.now() - start;
   };
   work();
-  // One profile has only a few hundred samples, so take the median of five.
-  const times: number[] = [];
-  while (times.length < 5) {
+  return async () => {
     const [share] = await profileFractions(work, [/outage-attribution\.js/]);
-    times.push((share * elapsed) / count);
-  }
-  return times.sort((a, b) => a - b)[2];
+    return (share * elapsed) / count;
+  };
 }

@@ -10,7 +10,7 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching/branching-simulation.ts";
 import { ESTATE_LAYOUTS, type EstateLayout, roomLoss } from "./answers/full-estate.ts";
 import { assumptionOverhead } from "./assumptions.ts";
-import { siteLossAttribution } from "./attribution.ts";
+import { siteLossAttributionRatio } from "./attribution.ts";
 import { fitting, sorting } from "./fitting.ts";
 import { learn } from "./learn.ts";
 import { MACHINE_REPAIR, specializedLoop } from "./machine-repair.ts";
@@ -122,11 +122,7 @@ crowds(0);
 const [attribution] = await profileFractions(() => crowds(1), [/outage-attribution\.js/]);
 check("time share of attribution, 2000 hosts at once", attribution, 0.2);
 
-check(
-  "attribution of a site's loss, 2000 vs. 200 hosts",
-  (await siteLossAttribution(2000)) / (await siteLossAttribution(200)),
-  15,
-);
+check("attribution of a site's loss, 2000 vs. 200 hosts", await siteLossAttributionRatio(2000, 200), 15);
 
 check("extra time for assumed values", assumptionOverhead(modelOf(scenario("opencenter-vsphere"))), 0.1);
 
