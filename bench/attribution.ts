@@ -10,8 +10,8 @@ import { modelOf } from "./sites.ts";
 const PAIRS = 7;
 
 /**
- * Returns the time of attribution for one loss of power with `large` hosts, relative to `small` hosts. The two
- * take turns, because the speed of a shared core drifts.
+ * Returns the time of attribution for one loss of power with `large` hosts, relative to `small` hosts.
+ * The two take turns, because the speed of a shared core drifts.
  */
 export async function siteLossAttributionRatio(large: number, small: number): Promise<number> {
   const [timeLarge, timeSmall] = [large, small].map(attributionTimer);
