@@ -42,8 +42,8 @@ export function register(program: Command): void {
 
 const HELP = `
 A batch or comparison also gets one combined file for each table of its runs.
-Earlier exports are replaced. A new run into the results folder deletes the
-exports in the default output folder. For format details and for reading the
+Unedited exports are replaced, and a new run into the results folder deletes
+those in the default output folder. For format details and for reading the
 Arrow tables directly, see docs/guides/analyze.md.`;
 
 async function exportRun(run: string, options: ExportArguments): Promise<void> {

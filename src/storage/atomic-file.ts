@@ -15,7 +15,8 @@ const TEMPORARY = /\.[0-9a-f]{8}\.tmp$/;
  */
 export class AtomicFileWriter {
   readonly path: string;
-  readonly #temporary: string;
+  /** The path of the file until `rename`. */
+  readonly temporaryPath: string;
   readonly #buffer = Buffer.allocUnsafe(BUFFER_SIZE);
   #descriptor: number;
   #buffered = 0;
@@ -23,8 +24,8 @@ export class AtomicFileWriter {
 
   constructor(path: string) {
     this.path = path;
-    this.#temporary = `${path}.${randomBytes(4).toString("hex")}.tmp`;
-    this.#descriptor = withFileErrorContext(path, "written", () => openSync(this.#temporary, "wx"));
+    this.temporaryPath = `${path}.${randomBytes(4).toString("hex")}.tmp`;
+    this.#descriptor = withFileErrorContext(path, "written", () => openSync(this.temporaryPath, "wx"));
   }
 
   /** The number of bytes written so far, including buffered bytes. */
@@ -54,7 +55,7 @@ export class AtomicFileWriter {
 
   /** Moves the finished file to its final path, replacing any file or symbolic link there. */
   rename(): void {
-    withFileErrorContext(this.path, "written", () => renameSync(this.#temporary, this.path));
+    withFileErrorContext(this.path, "written", () => renameSync(this.temporaryPath, this.path));
   }
 
   /**
@@ -62,7 +63,7 @@ export class AtomicFileWriter {
    * the error that led to the abort.
    */
   abort(): void {
-    for (const step of [() => this.#close(), () => rmSync(this.#temporary, { force: true })]) {
+    for (const step of [() => this.#close(), () => rmSync(this.temporaryPath, { force: true })]) {
       try {
         step();
       } catch {}

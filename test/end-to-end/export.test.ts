@@ -119,9 +119,10 @@ test("exports the selected tables of side-by-side runs to the --out folder", asy
   const { stdout } = await quorate(args, inFolder());
   const files = readdirSync(inFolder("deep", "out"), { recursive: true }).map(String).sort();
   expect(files).toEqual(
-    ["one", "one/metrics.csv", "one/outages.csv", "two", "two/metrics.csv", "two/outages.csv"].map((file) =>
-      join(...file.split("/")),
-    ),
+    ["one", "two"].flatMap((run) => [
+      run,
+      ...[".quorate-csv.sha256", "metrics.csv", "outages.csv"].map((file) => join(run, file)),
+    ]),
   );
   const rows = readFileSync(inFolder("deep", "out", "one", "metrics.csv"), "utf8").split("\r\n").length - 2;
   expect(stdout).toMatch(new RegExp(`^deep.out.one.metrics\\.csv: ${rows} rows, \\d+ kB\\n`));

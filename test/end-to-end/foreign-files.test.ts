@@ -171,6 +171,15 @@ test("a rerun removes its outdated exports, but not one with a column of the use
   expect(read(file)).toBe(text);
 });
 
+test("an export keeps the user's own designs.csv, and a rerun keeps an annotated one", async () => {
+  await outputsOf([COMPARED, "export stored -f csv"]);
+  const own = plant("mine/designs.csv", "variant,owner,quote\r\nfour,Ann,12\r\n");
+  const annotated = plant("stored/csv/designs.csv", read("stored/csv/designs.csv").replaceAll("\r", ",x\r"));
+  expect(await call("export stored -f csv -o mine --tables designs")).toMatchObject({ code: 2 });
+  await call(COMPARED);
+  for (const [file, text] of [own, annotated]) expect(read(file)).toBe(text);
+});
+
 test.each([
   ["play a.yaml -o a.yaml", "a.yaml"],
   ["play top.yaml -o ./a.yaml", "a.yaml"],

@@ -3,8 +3,13 @@ import { AtomicFileWriter } from "../atomic-file.ts";
 import { resultReplacementGuard } from "../folder/checksums.ts";
 import { entryExists, isFolder, makeFolders, removeEmptyFolders } from "../folder/entries.ts";
 import { openTable } from "../migrations/tables.ts";
-import { isExportedTable } from "../ownership/exports.ts";
-import { type OverwritePolicy, removeIfOwn, requireReplaceable } from "../ownership/rule.ts";
+import { ExportChecksums } from "../ownership/exports.ts";
+import {
+  type OverwritePolicy,
+  type OwnFileTest,
+  removeIfOwn,
+  requireReplaceable,
+} from "../ownership/rule.ts";
 import { damagedFileError, ResultsError } from "../results-error.ts";
 import type { TableBatchReader } from "../table-source.ts";
 import { openCombinedTable } from "./combined-table.ts";
@@ -50,13 +55,19 @@ export async function exportTables(
   { format, folder, overwrite = {}, signal, onProgress }: ExportOptions,
 ): Promise<ExportedTable[]> {
   const pathOf = ({ variant, name }: ResultTableFile): string => join(folder, variant, `${name}.${format}`);
-  const checkPaths = (): void => {
+  const lists = new Map<string, ExportChecksums>();
+  const listOf = (path: string): ExportChecksums =>
+    lists.getOrInsertComputed(dirname(path), (parent) => new ExportChecksums(parent, format));
+  const isOwn = (path: string): boolean => listOf(path).isOwn(path);
+  const checkPaths = (isReplaceable: OwnFileTest): void => {
     for (const table of tables) {
       if (table.variant !== "") checkFolderIsNotLink(join(folder, table.variant));
-      requireReplaceable(pathOf(table), isExportedTable, overwrite);
+      listOf(pathOf(table)).requireReplaceable(overwrite);
+      requireReplaceable(pathOf(table), isReplaceable, overwrite);
     }
   };
-  checkPaths();
+  // A file without a stored checksum can only be judged once its replacement is written.
+  checkPaths(() => true);
   const checks = tables
     .flatMap((table) => table.parts ?? table)
     .map(({ path }) => resultReplacementGuard(dirname(path)));
@@ -69,11 +80,18 @@ export async function exportTables(
       const file = new AtomicFileWriter(pathOf(table));
       files.push(file);
       const rows = await exportTable(table, file, { format, folder, signal, onProgress });
+      listOf(file.path).add(file);
       exported.push({ path: file.path, rows, bytes: file.bytes });
     }
-    for (const check of [...checks, checkPaths]) check();
+    // The lists come first, so that an interruption leaves no new table without its checksum.
+    for (const list of lists.values()) {
+      files.unshift(list.startReplacement());
+      files[0].finish();
+    }
+    for (const check of checks) check();
+    checkPaths(isOwn);
     // All old files are removed first, so that files from two exports are never mixed.
-    for (const { path } of files) removeIfOwn(path, isExportedTable);
+    for (const { path } of exported) removeIfOwn(path, () => true);
     for (const file of files) file.rename();
     return exported;
   } catch (error) {

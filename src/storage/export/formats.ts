@@ -4,6 +4,3 @@
 export const EXPORT_FORMATS = ["csv", "parquet", "json"] as const;
 
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
-
-/** The value of `created_by` in the footer of a Parquet file, by which quorate recognizes its exports. */
-export const PARQUET_CREATOR = "quorate with hyparquet-writer";

@@ -4,7 +4,6 @@ import type { ColumnType } from "../../tables/table.ts";
 import type { AtomicFileWriter } from "../atomic-file.ts";
 import type { StoredColumnDescription, TableBatchReader } from "../table-source.ts";
 import { ExportBatchConverter, type ValueEncoder } from "./batch-decoder.ts";
-import { PARQUET_CREATOR } from "./formats.ts";
 import type { TableExportWriter } from "./table-export.ts";
 
 type ParquetValue = number | boolean | string | null;
@@ -27,7 +26,7 @@ export class ParquetExportWriter implements TableExportWriter {
       writer: new FileByteWriter(file),
       schema: [{ name: "schema", num_children: columns.length }, ...columns.map(schemaElement)],
       kvMetadata: keyValueMetadata(columns, schema),
-      createdBy: PARQUET_CREATOR,
+      createdBy: "quorate with hyparquet-writer",
     });
   }
 

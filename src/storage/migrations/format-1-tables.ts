@@ -11,7 +11,7 @@ import {
 import { type TableBatchReader, withConstantColumn, withCopiedColumn } from "../table-source.ts";
 
 /** The name of the column `part` in format 1. Formats 2 to 18 have both columns. */
-export const FORMER_PART_COLUMN = "component";
+const FORMER_PART_COLUMN = "component";
 
 /**
  * Adds the columns of format 2 to a table of format 1:

@@ -1,66 +1,80 @@
-/** Recognizes the files of `quorate export` by their names and columns, and removes outdated ones. */
+/**
+ * Recognizes the files of `quorate export` by their stored checksums, and removes outdated ones. Each folder
+ * with exported tables has a hidden checksum list for each format, which `sha256sum --check` can read.
+ */
 
 import { readdirSync } from "node:fs";
-import { join, parse } from "node:path";
-import { VARIANT_COLUMN } from "../../tables/schemas/columns.ts";
-import { DOWNTIME_PER_YEAR_COLUMN } from "../../tables/schemas/outages.ts";
-import {
-  BATCH_METRICS_TABLE,
-  DESIGNS_TABLE,
-  OUTAGES_TABLE,
-  RESULT_TABLES,
-  SLO_VERDICTS_TABLE,
-} from "../../tables/tables.ts";
-import { finalNameOfTemporary } from "../atomic-file.ts";
-import { EXPORT_FORMATS, type ExportFormat, PARQUET_CREATOR } from "../export/formats.ts";
-import { edgeOfFile, entryExists, isFolder, removeEmptyFolders } from "../folder/entries.ts";
-import { FORMER_PART_COLUMN } from "../migrations/format-1-tables.ts";
-import { RUN_MANIFEST_FILE, SWEEP_FILE, TABLE_FILE_NAMES } from "../run-folder.ts";
-import { type OverwritePolicy, removeIfOwn } from "./rule.ts";
+import { basename, join } from "node:path";
+import { AtomicFileWriter, finalNameOfTemporary } from "../atomic-file.ts";
+import { EXPORT_FORMATS, type ExportFormat } from "../export/formats.ts";
+import { checksumOf } from "../folder/checksums.ts";
+import { edgeOfFile, entryExists, isFolder, isRegularFile, removeEmptyFolders } from "../folder/entries.ts";
+import { RUN_MANIFEST_FILE, TABLE_FILE_NAMES } from "../run-folder.ts";
+import { type OverwritePolicy, removeIfOwn, requireReplaceable } from "./rule.ts";
 
-const TABLES = [...RESULT_TABLES, BATCH_METRICS_TABLE, SLO_VERDICTS_TABLE];
+const LINE = /^([0-9a-f]{64}) {2}([\w.-]+)\r?$/;
 
-/** The last column of a sweep's table since 0.10.0, in 0.9.0, in 0.8.0, and before. */
-const LAST_SWEEP_COLUMNS = [
-  VARIANT_COLUMN.name,
-  "cost_service_downtime_period_upper",
-  "drill_downtime_s_upper",
-  "cost_period",
-];
+/** The checksums of the tables that quorate has exported to one folder in one format. */
+export class ExportChecksums {
+  readonly #folder: string;
+  readonly #path: string;
+  readonly #stored: ReadonlyMap<string, string>;
+  readonly #added = new Map<string, string>();
 
-/** Returns whether `path` is a table as `quorate export` writes it. */
-export function isExportedTable(path: string): boolean {
-  const { name, ext } = parse(path);
-  const file = `${name}.arrow`;
-  if (!TABLE_FILE_NAMES.includes(file)) return false;
-  if (ext === ".parquet") return edgeOfFile(path, "end").includes(PARQUET_CREATOR);
-  const head = edgeOfFile(path, "start");
-  if (ext === ".json") return head === "[\n]\n" || areColumnsOf(file, keysOfFirstRow(head));
-  return areColumnsOf(file, /^[^\n]*(?=\r\n)/.exec(head)?.[0].split(",") ?? []);
-}
+  constructor(folder: string, format: ExportFormat) {
+    this.#folder = folder;
+    this.#path = join(folder, checksumListName(format));
+    this.#stored = readChecksumList(this.#path) ?? new Map();
+  }
 
-function keysOfFirstRow(head: string): string[] {
-  try {
-    return Object.keys(JSON.parse(/^\[\n(\{.*\}),?\n/.exec(head)?.[1] ?? ""));
-  } catch {
-    return [];
+  /** Records the checksum of a finished file that will replace the one at its path. */
+  add(file: AtomicFileWriter): void {
+    this.#added.set(basename(file.path), checksumOf(file.temporaryPath));
+  }
+
+  /**
+   * Returns whether `path` is an unchanged export. That includes a file with the same bytes as its
+   * replacement, such as the export of a release that stored no checksums.
+   */
+  readonly isOwn = (path: string): boolean => {
+    const known = [this.#stored.get(basename(path)), this.#added.get(basename(path))];
+    return known.some((checksum) => checksum !== undefined) && known.includes(checksumOf(path));
+  };
+
+  /** Throws a ResultsError if a foreign file has the name of the list. */
+  requireReplaceable(policy: OverwritePolicy): void {
+    requireReplaceable(this.#path, isChecksumList, policy);
+  }
+
+  /** Starts the file that replaces the list. The caller finishes and renames it. */
+  startReplacement(): AtomicFileWriter {
+    const kept = [...this.#stored].filter(([name]) => entryExists(join(this.#folder, name)));
+    const checksums = new Map([...kept, ...this.#added]);
+    const names = [...checksums.keys()].sort();
+    const file = new AtomicFileWriter(this.#path);
+    file.write(names.map((name) => `${checksums.get(name)}  ${name}\n`).join(""));
+    return file;
   }
 }
 
-function areColumnsOf(file: string, columns: readonly string[]): boolean {
-  // The other columns of these two tables depend on the study.
-  if (file === DESIGNS_TABLE.file) return columns[0] === VARIANT_COLUMN.name;
-  if (file === SWEEP_FILE)
-    return (
-      columns[0] === "point" &&
-      columns[1] === "service" &&
-      LAST_SWEEP_COLUMNS.includes(columns[columns.length - 1])
-    );
-  const current = columns.filter((name) => name !== FORMER_PART_COLUMN);
-  return TABLES.filter((table) => table.file === file).some((table) => {
-    const all = [...table.columns, ...(table === OUTAGES_TABLE ? [DOWNTIME_PER_YEAR_COLUMN] : [])];
-    return all.length === current.length && all.every(({ name }) => current.includes(name));
-  });
+function checksumListName(format: ExportFormat): string {
+  return `.quorate-${format}.sha256`;
+}
+
+/** Returns the checksums by file name, or undefined if `path` is not a checksum list. */
+function readChecksumList(path: string): Map<string, string> | undefined {
+  if (!isRegularFile(path)) return undefined;
+  const checksums = new Map<string, string>();
+  for (const line of edgeOfFile(path, "start").trimEnd().split("\n")) {
+    const [, checksum, name] = LINE.exec(line) ?? [];
+    if (name === undefined) return undefined;
+    checksums.set(name, checksum);
+  }
+  return checksums;
+}
+
+function isChecksumList(path: string): boolean {
+  return readChecksumList(path) !== undefined;
 }
 
 /**
@@ -87,10 +101,14 @@ export function removeExports(
 }
 
 function removeExportedTables(folder: string, format: ExportFormat, policy: OverwritePolicy): void {
-  const names = TABLE_FILE_NAMES.map((file) => file.replace(/arrow$/, format));
+  const list = checksumListName(format);
+  const tables = TABLE_FILE_NAMES.map((file) => file.replace(/arrow$/, format));
+  const { isOwn } = new ExportChecksums(folder, format);
   for (const entry of readdirSync(folder)) {
     const name = finalNameOfTemporary(entry);
-    if (names.includes(name))
-      removeIfOwn(join(folder, entry), (path) => name !== entry || isExportedTable(path), policy);
+    if (tables.includes(entry)) removeIfOwn(join(folder, entry), isOwn, policy);
+    else if (name !== entry && [list, ...tables].includes(name))
+      removeIfOwn(join(folder, entry), () => true, policy);
   }
+  removeIfOwn(join(folder, list), isChecksumList, policy);
 }

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import {
   Field,
   RecordBatchFileReader,
@@ -101,6 +101,40 @@ describe.each(EXPORT_FORMATS)("an export as %s leaves no partial files", (format
     });
     await expect(attempt).rejects.toThrow(/abort/);
     expect(existsSync(inFolder("out"))).toBe(false);
+  });
+});
+
+describe.each(EXPORT_FORMATS)("an export as %s", (format) => {
+  const path = (name) => inFolder("out", `${name}.${format}`);
+  const exportOf = (name, rows, overwrite = {}) =>
+    exportTables([writeSample(name, rows)], { format, folder: inFolder("out"), overwrite });
+
+  test("replaces an unchanged export, also after an export of other tables", async () => {
+    await exportOf("a", 10);
+    await exportOf("b", 10);
+    expect(await exportOf("a", 20)).toMatchObject([{ rows: 20 }]);
+    expect(await exportOf("b", 20)).toMatchObject([{ rows: 20 }]);
+  });
+
+  test("keeps an export in which one byte has changed, unless it is forced", async () => {
+    await exportOf("a", 10);
+    const edited = readFileSync(path("a"));
+    edited[edited.length >> 1] ^= 1;
+    writeFileSync(path("a"), edited);
+    const before = readdirSync(inFolder("out"));
+    await expect(exportOf("a", 10)).rejects.toThrow("quorate did not write this file, or it was changed");
+    expect(readFileSync(path("a"))).toEqual(edited);
+    expect(readdirSync(inFolder("out"))).toEqual(before);
+    await exportOf("a", 10, { force: true });
+    expect(readFileSync(path("a"))).not.toEqual(edited);
+  });
+
+  test("replaces an export without a stored checksum only if the bytes stay the same", async () => {
+    await exportOf("a", 10);
+    rmSync(inFolder("out", `.quorate-${format}.sha256`));
+    await expect(exportOf("a", 20)).rejects.toThrow("quorate did not write this file");
+    await exportOf("a", 10);
+    expect(await exportOf("a", 20)).toMatchObject([{ rows: 20 }]);
   });
 });
 

@@ -13,6 +13,7 @@ import { describe, expect, test } from "vitest";
 import { writeManifestAndChecksums } from "../../../../src/storage/folder/checksums.ts";
 import { LockedResultsFolder } from "../../../../src/storage/folder/output.ts";
 import { prepareResultsFolder } from "../../../../src/storage/folder/prepare.ts";
+import { sha256 } from "../../../../src/storage/sha256.ts";
 import { spawn } from "../../../support/processes.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 
@@ -124,6 +125,7 @@ describe("a new result", () => {
     for (const folder of ["json/a", "a/json"]) {
       mkdirSync(inFolder("out", folder), { recursive: true });
       writeFileSync(inFolder("out", folder, "metrics.json"), "[\n]\n");
+      writeFileSync(inFolder("out", folder, ".quorate-json.sha256"), `${sha256(["[\n]\n"])}  metrics.json\n`);
     }
     await publish(["outages.arrow"]);
     expect(filesIn("out")).toEqual([...userFiles, "outages.arrow", "run.json"].sort());
