@@ -41,6 +41,7 @@ export function startAllComponents(
  * Schedules the first events of all mechanisms that act on their own, such as failures, scripts and rollouts.
  */
 export function scheduleInitialEvents(mechanisms: Mechanisms): void {
+  mechanisms.backedDomains.start();
   mechanisms.partitions?.resolve();
   mechanisms.kubernetes?.blocked.shares.start();
   mechanisms.data?.start();

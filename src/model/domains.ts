@@ -1,6 +1,7 @@
 /** Failure domains: the locations and shared equipment that hosts and other domains depend on. */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { FailureEffect, SlowedHostCapacity } from "./effects.ts";
+import type { ComponentRef, ServiceRequirement } from "./services.ts";
 
 /**
  * A k-of-n dependency of a host or failure domain: unless at least `need` of `domains` are up, the dependent
@@ -71,6 +72,16 @@ export interface Domain {
    * unmet.
    */
   readonly requirements: readonly DomainRequirement[];
+  /**
+   * The hosts, VMs or pods that provide an array or a witness, such as an NFS server. The domain is down
+   * while any of these requirements is unmet.
+   */
+  readonly backedBy?: readonly ServiceRequirement[];
+}
+
+/** Returns the hosts and instances that back any of `domains`. */
+export function domainServersOf(domains: readonly Domain[]): ComponentRef[] {
+  return domains.flatMap(({ backedBy = [] }) => backedBy.flatMap(({ parts }) => parts));
 }
 
 /**

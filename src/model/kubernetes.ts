@@ -229,6 +229,8 @@ export interface Workload {
    * that volume.
    */
   readonly hasShareManager?: true;
+  /** The node on which the share manager starts. By default, it starts on a random one. */
+  readonly shareManagerNode?: number;
   /**
    * Whether each replica's volume binds the replica to the node or to the zone where it was first scheduled.
    */

@@ -66,6 +66,8 @@ function hostTraits(model: Model): (string | number)[][] {
   // The order of a primary and its standbys matters, so each is in a set of its own.
   for (const member of model.data?.flatMap(({ members }) => members) ?? []) distinguish(hostsAmong([member]));
   for (const { parts } of services.flatMap(({ terms }) => terms)) distinguish(hostsAmong(parts));
+  for (const { parts } of model.domains.flatMap(({ backedBy = [] }) => backedBy))
+    distinguish(hostsAmong(parts));
   for (const { members } of quorums) distinguish(hostsAmong(members));
   for (const { trigger, processes: hit } of commonCauses) {
     if (trigger === undefined) continue;

@@ -346,6 +346,11 @@ export class BlockerLists {
     const start = stack.top;
     this.addFailures(reasons.processesOfDomain, part - this.parts.firstDomain);
     this.addRequirements(part, undefined);
+    for (const { need, parts } of this.model.domains[part - this.parts.firstDomain].backedBy ?? []) {
+      const servers = stack.open(STORAGE_PHASE);
+      for (const server of parts) this.addIfDown(this.parts.of(server));
+      stack.closeBeyond(servers, parts.length - need);
+    }
     if (stack.top === start) stack.add(INCIDENT, reasons.downIncident[part], NONE, BOOT_PHASE);
   }
 
@@ -381,12 +386,12 @@ function phaseOfLoss(phase: RecoveryPhase, needsHost: boolean): BlockerPhase {
   return phase === DETECTION_PHASE ? "undetected" : phase;
 }
 
-/** Returns whether no site link, no tie between sides and no VM's vote can decide about a volume. */
+/** Returns whether no site link, no tie between sides and no VM can decide about a volume. */
 function hasOnlyPlainVolumes({ domains, stores, hosts }: Model): boolean {
   const isPhysicalHost = ({ kind, index }: ComponentRef): boolean =>
     kind === "host" && hosts[index].nestedIn === undefined;
   return (
-    domains.every(({ between }) => between === undefined) &&
+    domains.every(({ between, backedBy }) => between === undefined && backedBy === undefined) &&
     stores.every((store) => {
       const votes = store.kind === "external" ? undefined : store.arbitration;
       return votes === undefined || (votes.sides.length === 0 && votes.monitors.every(isPhysicalHost));

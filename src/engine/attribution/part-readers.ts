@@ -1,5 +1,6 @@
 /** Finds, for each component, the services whose downtime attribution can be affected by a change in it. */
 
+import { domainServersOf } from "../../model/domains.ts";
 import { backingVmOf } from "../../model/hosts.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
@@ -45,7 +46,7 @@ export function servicesDependingOnParts(
 }
 
 /** Returns the components that can keep other instances down, such as a management plane or a nested host. */
-function gatesOf({ clusters, hosts, groups, stores }: Model): ComponentRef[] {
+function gatesOf({ clusters, hosts, groups, stores, domains }: Model): ComponentRef[] {
   return [
     ...clusters.flatMap(({ management }): ComponentRef[] =>
       management < 0 ? [] : [{ kind: "service", index: management }],
@@ -55,5 +56,6 @@ function gatesOf({ clusters, hosts, groups, stores }: Model): ComponentRef[] {
       .map((index): ComponentRef => ({ kind: "instance", index })),
     ...groups.flatMap(({ workload }) => workload?.startNeeds ?? []),
     ...stores.flatMap(namedVotersOf),
+    ...domainServersOf(domains),
   ];
 }

@@ -11,7 +11,7 @@ export function clusterEventHandlers(context: MechanismContext, mechanisms: Mech
   const { responders, impairments, commonCauses, detection, peerCheck, disabledHosts } = mechanisms;
   const { isolation, selfFencing, restart, lockTakeover, hostEviction, volumes, migrations } = mechanisms;
   const { rebalancing, renewal, hiddenFaults, rollingStages, proactive, returnHome, quorums } = mechanisms;
-  const { services, nesting, degradation, failback } = mechanisms;
+  const { services, nesting, degradation, failback, backedDomains } = mechanisms;
   const { wakeMaintenance } = capacityChangeNotifiers(context, mechanisms);
 
   function domainChanged(part: number, up: boolean): void {
@@ -28,6 +28,7 @@ export function clusterEventHandlers(context: MechanismContext, mechanisms: Mech
     partChanged(part, up) {
       // Each of these calls emits a further `partChanged` event for every component that goes down or comes
       // up as a result.
+      backedDomains.partChanged(part, up);
       volumes.partChanged(part, up);
       quorums.partChanged(part, up);
       services.partChanged(part, up);

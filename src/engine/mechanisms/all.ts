@@ -13,6 +13,7 @@ import type { ComponentFilter, Mechanism, MechanismContext } from "./context.ts"
 import { CpuDemandTracker } from "./demand/demand.ts";
 import { PrimaryRoleDispatcher } from "./failover/data-services.ts";
 import { AgedStart } from "./failures/aged-start.ts";
+import { BackedDomains } from "./failures/backed-domains.ts";
 import { ColdStartDetector } from "./failures/cold-starts.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
 import { DomainFailurePropagator } from "./failures/dependencies.ts";
@@ -202,6 +203,7 @@ export function createMechanisms(context: MechanismContext) {
     responders,
     failures,
     dependencies,
+    backedDomains: new BackedDomains(context, dependencies, isUp),
     destruction,
     impairments,
     commonCauses,

@@ -29,6 +29,9 @@ export class ComponentTraits {
       this.#mention("service", alarms ? [alarms.service] : [], ["alarms", i]);
     for (const { nestedIn, backedBy, cluster, requirements } of model.hosts)
       this.#mention("instance", [nestedIn ?? backedBy ?? []].flat(), ["host", cluster, requirements]);
+    for (const [i, { backedBy = [] }] of model.domains.entries())
+      for (const [term, { parts }] of backedBy.entries())
+        for (const { kind, index } of parts) this.#mention(kind, [index], ["backs", i, term]);
   }
 
   /** Returns a value whose JSON is equal for components that the model treats alike. */

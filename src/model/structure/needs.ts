@@ -55,6 +55,8 @@ export function requirementsServedByComponent(model: Model, parts: ComponentNumb
       term.need,
       term.parts.map((part) => parts.of(part)),
     );
+  for (const [domain, { backedBy = [] }] of model.domains.entries())
+    for (const term of backedBy) addTerm(parts.firstDomain + domain, term);
   for (const store of model.stores) {
     if (store.kind === "external") add(NONE, 1, asParts([store.domain]));
     else if (store.arbitration !== undefined) {

@@ -30,3 +30,20 @@ export function hostsOnUndescribedStorage(model: SiteOfModel, cluster: Cluster):
 function isDescribed(storage: Domain): boolean {
   return !isSoftwareDomain(storage) && !isAssumedArray(storage);
 }
+
+/** Returns the physical hosts of `cluster`, and those of the clusters in which its nested hosts run. */
+export function physicalHostsBeneath(
+  model: SiteOfModel & Pick<Model, "clusters">,
+  cluster: Cluster,
+): number[] {
+  const { hosts, clusters, groups, instances } = model;
+  const physical: number[] = [];
+  const reached = new Set([cluster]);
+  for (const each of reached)
+    for (const host of each.hosts) {
+      const { nestedIn } = hosts[host];
+      if (nestedIn === undefined) physical.push(host);
+      else reached.add(clusters[groups[instances[nestedIn].group].cluster]);
+    }
+  return physical;
+}

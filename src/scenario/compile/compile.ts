@@ -20,6 +20,7 @@ import { addBackedHosts } from "./backed-hosts.ts";
 import { compileChanges } from "./changes.ts";
 import { type Compilation, CompilationStopped, type FailureProcessGroup } from "./compilation.ts";
 import { compileCost } from "./cost.ts";
+import { addDomainServers } from "./domains/backed-domains.ts";
 import { addBackupPower } from "./domains/standbys.ts";
 import type { CompilerDoubt } from "./doubts.ts";
 import { addCommonCauses } from "./failures/common-causes.ts";
@@ -144,6 +145,7 @@ function assemble(compilation: Compilation, { name, scenario, records }: Resolve
   addBackedHosts(compilation);
   for (const cluster of compilation.clusters.keys()) addWorkloads(compilation, cluster);
   addRealVms(compilation);
+  addDomainServers(compilation);
   addServices(compilation);
   placeVmsOnRealHosts(compilation);
   addPodNeeds(compilation);

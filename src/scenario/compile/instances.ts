@@ -256,7 +256,11 @@ function diskPlace(
   const { name } = storage;
   const number = stores.get(datastoreNameOf(storage));
   if (number !== undefined)
-    return { storage: "store", store: number, hangsWithHost: !isStorageArray(storage, names) };
+    return {
+      storage: "store",
+      store: number,
+      hangsWithHost: storage.isUndescribed ?? !isStorageArray(storage, names),
+    };
   const isShared = name === "shared" || isStorageArray(storage, names);
   if (isShared) return { storage: "shared", store: -1, hangsWithHost: true };
   if (name === "local") return { storage: "local", store: -1, hangsWithHost: false };

@@ -48,7 +48,7 @@ export function reportUnknownStorage(
 ): void {
   const { name, path } = storage;
   const isOfCluster = storage === cluster.storage;
-  const words = ["shared", "local", "empty", ...Object.keys(cluster.on.storage), "replicated"];
+  const words = ["shared", "undescribed", "local", "empty", ...Object.keys(cluster.on.storage), "replicated"];
   if (compilation.names.indicesOf("array", ["domain"]).length === 2 && compilation.arrayNetworks.size === 0)
     words.push("mirrored");
   // `storage` can be set on a cluster or on an instance group. On an instance group, an array name must refer

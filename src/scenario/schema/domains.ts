@@ -74,6 +74,10 @@ const domainOf = (kind: string) =>
       nameAtPathListType,
       "hosts or domains that can reach an array: `mountedBy: [esx-01, esx-02]`; by default all",
     ),
+    backedBy: optional(
+      componentReferenceListType,
+      "hosts, VMs or pods that provide an array or a witness, which is down while they are: `backedBy: lab-vm`; with an amount, as under `needs`, some suffice",
+    ),
     lasts: optional(
       durationDistribution,
       "ride-through (autonomy) time: how long dependents survive an outage, on battery or thermal inertia",
@@ -112,8 +116,10 @@ export const failureDomainType: SchemaType<DomainSpec> = {
       throw new InvalidValueError(
         `a domain cannot be a list; write a separate entry for each: ${node.written.map((name) => `${name}: {kind: ${kind}}`).join(", ")}`,
       );
-    const { failures, lasts, start } = DOMAIN_KINDS[kind];
+    const { lasts, start } = DOMAIN_KINDS[kind];
     const keys = isMap(node.written) ? node.written : {};
+    // A backed domain has no hardware of its own.
+    const failures = keys.backedBy === undefined ? DOMAIN_KINDS[kind].failures : {};
     const hasRideThrough = (keys.lasts ?? lasts) !== undefined;
     if (!hasRideThrough && keys.recharge !== undefined)
       node.report(
@@ -167,7 +173,7 @@ function checkLink(node: ConfigNode, kind: string): void {
   }
   if (node.at("between").isAbsent)
     node.report("a link needs the locations that it joins; specify them, as in between: site", [], true);
-  for (const key of ["per", "in", "lasts"])
+  for (const key of ["per", "in", "lasts", "backedBy"])
     if (keys[key] !== undefined) node.report(`"${key}" does not apply to a link; remove it`, [key], true);
 }
 

@@ -13,6 +13,7 @@ import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { DOMAIN_KINDS, domainKindImpliedBy } from "./kinds.ts";
 import { managementPlaneOf } from "./management.ts";
 import { parseMultiplier } from "./rate-multiplier.ts";
+import { UNDESCRIBED_STORAGE } from "./storage.ts";
 
 /** Returns the name of the failure domain that stands for the storage software of `cluster`. */
 export function storageSoftwareDomainName(cluster: string): string {
@@ -110,7 +111,7 @@ function hasStorageLayer(cluster: RawMap): boolean {
     "replicated",
     "mirrored",
     ...Object.keys(platform.storage),
-    ...(isNested ? [] : ["shared"]),
+    ...(isNested ? [] : ["shared", UNDESCRIBED_STORAGE]),
   ];
   return entriesOf(cluster.instances).some(([, group]) =>
     layers.includes(nameOf(valueAt(group, ["storage"]) ?? ofCluster)),

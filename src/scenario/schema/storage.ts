@@ -17,6 +17,7 @@ import {
   sourced,
 } from "../../catalog/sourced-default.ts";
 import { type Distribution, fixed } from "../../kernel/distributions.ts";
+import { assumedArrayName } from "../../model/domains.ts";
 import type { DataReplicationMode } from "../../model/service-data.ts";
 import { majoritySize } from "../../model/structure/terms.ts";
 import { asMap, isMap, type KeyPath, mapValues } from "../paths.ts";
@@ -219,6 +220,8 @@ export interface StorageSpec {
    * options. A plain name that matches both a storage array and a replicated datastore means the array.
    */
   readonly isName: boolean;
+  /** Set if the user wrote `undescribed`. The `name` is then "shared", or that of the assumed array. */
+  readonly isUndescribed?: true;
   /** The settings of a datastore that is replicated on the hosts; absent for other storage. */
   readonly store?: EnginePolicies["store"] &
     InnerProtectionSpec & {
@@ -248,7 +251,10 @@ type StoreValues = SettingValues<typeof storeSettings> &
     SettingValues<Pick<typeof monitorSettings, "minSize" | "monitors" | "hosts" | "buckets" | "cluster">>
   >;
 
-const PLACES = ["shared", "local", "empty"];
+/** Shared storage of unknown location, which gets an assumed array in a cluster with several locations. */
+export const UNDESCRIBED_STORAGE = "undescribed";
+
+const PLACES = ["shared", UNDESCRIBED_STORAGE, "local", "empty"];
 
 /**
  * A textbook replicated datastore, available on every platform. A majority of replicas and witnesses must be
@@ -284,13 +290,15 @@ export function storageTypeFor(
   const types = { ...storeTypes, [MIRRORED]: mirroredArrays };
   const known = Object.keys(types);
   return {
-    words: `the name of an array, or one of shared, local, empty, ${known.join(", ")}`,
+    words: `the name of an array, or one of ${PLACES.join(", ")}, ${known.join(", ")}`,
     schema: { anyOf: [{ type: "string", examples: [...PLACES, ...known] }, choiceJsonSchema(types)] },
     read: (node) => {
       const written = node.value;
       const common = { path: node.path, isName: typeof node.written === "string" };
       if (typeof written === "string" && !known.includes(written)) {
         const name = value("", {}, String).read(node);
+        if (name === UNDESCRIBED_STORAGE)
+          return { name: undescribedNameAt(node), ...common, isUndescribed: true };
         return { name, ...common, isName: common.isName || !PLACES.includes(name) };
       }
       const arrays = isMap(written)
@@ -344,6 +352,12 @@ export function storageTypeFor(
       };
     },
   };
+}
+
+/** Returns the assumed array that the defaults of `node` name, or else "shared". */
+function undescribedNameAt(node: ConfigNode): string {
+  const { value: byDefault } = node.withValue(undefined);
+  return typeof byDefault === "string" && byDefault.endsWith(assumedArrayName("")) ? byDefault : "shared";
 }
 
 /**

@@ -241,6 +241,10 @@ const settingsOn = ({ storage }: Platform) =>
       "`ReadWriteOnce` volumes must be detached from one node before another can attach them",
       assumed("ReadWriteOnce", "block volumes are the most common"),
     ),
+    shareManager: optional(
+      nameAtPathType,
+      "node on which Longhorn's share manager of a `ReadWriteMany` volume starts; by default a random one",
+    ),
     zonal: setting(
       flag,
       "ties each replica to the zone in which its volume was created",

@@ -28,6 +28,7 @@ function scopeOf({ kind }: Dependency): Scope | "none" {
   switch (kind) {
     case "supply":
     case "backing-vm":
+    case "servers":
     case "component":
     case "side":
     case "host":

@@ -69,7 +69,10 @@ export class LonghornShareManagers {
   }
 
   start(): void {
-    for (const share of this.groups.keys()) this.node[share] = this.chooseNode(share);
+    for (const [share, group] of this.groups.entries()) {
+      const stated = this.context.model.groups[group].workload?.shareManagerNode;
+      this.node[share] = stated !== undefined && this.isSchedulable(stated) ? stated : this.chooseNode(share);
+    }
   }
 
   /** Returns whether the workload `group` has a share manager that is currently unavailable. */

@@ -96,6 +96,7 @@ export function isScored(nodes: NodeNumbering, { kind, owner }: Dependency): boo
     case "lock":
     case "failover":
     case "backing-vm":
+    case "servers":
     case "component":
     case "supply":
     case "storage-path":

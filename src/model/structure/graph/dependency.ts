@@ -24,6 +24,8 @@ type FixedKind =
   | "failover"
   /** A nested host needs its VM. */
   | "backing-vm"
+  /** An array or a witness needs enough of the hosts, VMs or pods that provide it. */
+  | "servers"
   /** A node that stands for a component in one role needs that component. */
   | "component"
   /** An instance needs its datastore or data set, and a data set needs its datastore. */

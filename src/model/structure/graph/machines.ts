@@ -51,7 +51,13 @@ export function hostAndDomainDependencies(
   const ofDomains = domains.flatMap(({ requirements }, domain) =>
     requirements.map((requirement) => onDomains("supply", nodeOf(domain), requirement)),
   );
-  return [...ofHosts, ...ofDomains];
+  const ofServers = domains.flatMap(({ backedBy = [] }, domain) =>
+    backedBy.map(({ need, parts }): Dependency => {
+      const servers = parts.map((part) => nodes.of(part));
+      return { kind: "servers", ...atLeast(nodeOf(domain), need, servers) };
+    }),
+  );
+  return [...ofHosts, ...ofDomains, ...ofServers];
 }
 
 export function instanceDependencies(model: Model, nodes: NodeNumbering): Dependency[] {

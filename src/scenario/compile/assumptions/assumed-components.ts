@@ -12,7 +12,11 @@ import { storageSpecOf } from "./assumed-pauses.ts";
 export function assumedComponents({ scenario }: ResolvedScenario, model: Model): AssumedComponent[] {
   const arrays = model.clusters.flatMap(({ name }): AssumedComponent | [] => {
     const domain = model.domains.findIndex((each) => each.name === assumedArrayName(name));
-    return domain < 0 ? [] : { kind: "array", domain, setting: formatKeyPath(["clusters", name, "storage"]) };
+    const { storage, instances = {} } = scenario.clusters[name];
+    const ofGroup = Object.values(instances).find((group) => group.storage?.isUndescribed)?.storage;
+    const isOfCluster = ofGroup === undefined || storage.name === assumedArrayName(name);
+    const setting = formatKeyPath(isOfCluster ? ["clusters", name, "storage"] : ofGroup.path);
+    return domain < 0 ? [] : { kind: "array", domain, setting };
   });
   const links = model.domains.flatMap(({ name }, domain): AssumedComponent | [] =>
     name === ASSUMED_LINK_NAME ? { kind: "link", domain, setting: "domains.site-link" } : [],

@@ -68,7 +68,9 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
       ...podRules.of(first + i, written),
       ...(allowed && { allowed }),
       ...(isReleased && { isReleased }),
-      ...(isOnLonghorn && written.accessMode === "ReadWriteMany" && { hasShareManager: true }),
+      ...(isOnLonghorn &&
+        written.accessMode === "ReadWriteMany" &&
+        shareManagerOf(compilation, name, written)),
     };
     for (const resource of workload.resources?.keys() ?? [])
       if (!offered.includes(resource))
@@ -91,6 +93,19 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
     groups[first + i] = { ...group, restartsElsewhere, workload };
   });
   podRules.share();
+}
+
+function shareManagerOf(
+  compilation: Compilation,
+  cluster: string,
+  { shareManager }: WorkloadSpec,
+): Pick<Workload, "hasShareManager" | "shareManagerNode"> {
+  if (shareManager === undefined) return { hasShareManager: true };
+  const { name, path } = shareManager;
+  const nodes = compilation.names.find({ name: `${cluster}/${name}`, path }, ["host"], "node")?.indices ?? [];
+  if (nodes.length > 1)
+    compilation.report(path, `${JSON.stringify(name)} covers ${nodes.length} nodes; name one`);
+  return { hasShareManager: true, shareManagerNode: nodes[0] };
 }
 
 /**

@@ -39,6 +39,7 @@ function treatmentOf({ kind }: Dependency): { isTracked: boolean; alwaysMatters:
     case "majority":
     case "primary":
     case "backing-vm":
+    case "servers":
     case "supply":
     case "storage-path":
     case "impairment":

@@ -37,6 +37,7 @@ function tieOf({ model, nodes }: DependencyGraph, { kind, owner }: Dependency): 
     case "primary":
     case "lock":
     case "failover":
+    case "servers":
     case "votes":
     case "side":
     case "monitors":
