@@ -1,8 +1,10 @@
 /** The library's counterpart of `quorate whatif`. */
+
 import type { WhatIfAnswer, WhatIfTable } from "../analysis/whatif/answer.ts";
 import { answerRollingReboot } from "../analysis/whatif/roll.ts";
 import type { LiveSite, QuestionTarget } from "../analysis/whatif/site.ts";
 import { targetNamed } from "../analysis/whatif/targets.ts";
+import { withWaivers } from "../analysis/whatif/waivers.ts";
 import { answerQuestion, buildWhatIfTable, type WhatIfAnswerOptions } from "../analysis/whatif/whatif.ts";
 import { selectedMachines } from "../import/live-state/selection.ts";
 import { readLiveSite } from "../import/live-state/site.ts";
@@ -58,7 +60,7 @@ export async function whatif(files: readonly string[], options: WhatIfOptions): 
   if (parallel !== undefined && !(Number.isInteger(parallel) && parallel > 0))
     throw new RangeError("parallel must be a whole number of at least 1");
   const settings = answerOptionsOf(options);
-  const site = await readLiveSite(files);
+  const site = withWaivers(await readLiveSite(files), settings.ignore);
   if (roll !== undefined)
     return answerRollingReboot(site, selectedMachines(site, [roll].flat()), parallel ?? 1, {
       ...settings,
@@ -83,7 +85,8 @@ export async function whatifTable(
   options: WhatIfTableOptions = {},
 ): Promise<WhatIfTable> {
   const settings = answerOptionsOf(options);
-  return buildWhatIfTable(await readLiveSite(files), { ...settings, onProgress });
+  const site = withWaivers(await readLiveSite(files), settings.ignore);
+  return buildWhatIfTable(site, { ...settings, onProgress });
 }
 
 function answerOptionsOf({ strict, tolerate, ignore = [], force }: WhatIfTableOptions): WhatIfAnswerOptions {

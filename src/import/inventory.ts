@@ -19,7 +19,8 @@ import type {
   RookCluster,
 } from "./applications.ts";
 import type { KubernetesNode } from "./node.ts";
-import type { AffectedAnswer, NoteDefinition, NoteHeading } from "./notes/definition.ts";
+import type { NoteDefinition, NoteHeading } from "./notes/definition.ts";
+import type { VerdictEffect } from "./notes/verdict-effects.ts";
 import type { VmFact } from "./vm-fact.ts";
 
 export const MIB = 2 ** 20;
@@ -550,7 +551,7 @@ export interface ImportNote extends NoteScope {
   /** The values other than object names that appear in the note's text. */
   readonly details?: unknown;
   readonly kind: NoteHeading;
-  readonly affects: readonly AffectedAnswer[];
+  readonly verdict: VerdictEffect;
   /** The singular noun for the objects in `names`, if the note's text states how many there are. */
   readonly noun?: string;
   /** The names of the objects that the note is about. An anonymized import does not print them. */

@@ -141,7 +141,7 @@ export function createUnusedInputNotes(
     createNote(code, { details: { parts: short, isShortened: true } }),
     // The note with the full list reports the same problem as the short note, so only the short note becomes
     // a gap.
-    { ...complete, kind: "left out", affects: [] },
+    { ...complete, kind: "left out", definition: { ...complete.definition, affects: [] } },
   ];
 }
 

@@ -2,7 +2,7 @@
  * Marks the findings that the user accepts with `--tolerate` or `--ignore`, and suggests values of these
  * options that would accept the rest.
  */
-import type { ComponentRef } from "../../model/services.ts";
+import { domainServersOf } from "../../model/domains.ts";
 import { directlyNeededComponents } from "../../model/structure/terms.ts";
 import { MINUTE } from "../../text/units.ts";
 import { matchesWildcard } from "../../text/wildcard.ts";
@@ -56,7 +56,7 @@ export class HarmAcceptancePolicy {
   constructor(site: LiveSite, { tolerate, ignore = [] }: WhatIfAcceptance) {
     this.#site = site;
     this.#tolerate = tolerate;
-    const unmatched = new Set(ignore);
+    const unmatched = new Set(ignore).difference(site.waived ?? new Set());
     const isMatched = (names: readonly string[]): boolean => {
       const patterns = ignore.filter((pattern) =>
         names.some((name) => matchesWildcard(pattern.toLowerCase(), name)),
@@ -80,7 +80,10 @@ export class HarmAcceptancePolicy {
       // pod's name.
       if (isMatched(namesOf(instance).slice(1))) this.#ignored.add(workloadNameOf(instance));
     }
-    const needed = new Map<string, ComponentRef>();
+    // Other instances keep their data on these servers.
+    const needed = new Map(
+      domainServersOf(model.domains).map((part) => [`${part.kind} ${part.index}`, part]),
+    );
     for (const [index, name] of services) {
       const pods = directlyNeededComponents(model, { kind: "service", index }).filter(
         ({ kind, index: pod }) => kind === "instance" && instances[pod]?.workload,
@@ -132,8 +135,20 @@ export class HarmAcceptancePolicy {
         ),
         ...possible,
       ],
-      gaps: outcome.gaps.filter((gap) => !isHarmless(gap)),
+      gaps: [...outcome.gaps.filter((gap) => !isHarmless(gap)), ...this.#unseenCallsInto(outcome)],
     };
+  }
+
+  /** Returns the gaps of the services that may call one whose outage only `--ignore` accepts. */
+  #unseenCallsInto({ findings, gaps }: QuestionOutcome): SiteGap[] {
+    const namespaceOf = (service: string): string => service.split("/")[0];
+    const hidden = [...findings, ...gaps.flatMap(({ harm }) => harm ?? [])].filter(
+      (each) => each.kind === "interrupted" && this.#accepts(each) && !this.#isBrief(each),
+    );
+    const namespaces = new Set(hidden.map(({ subject }) => namespaceOf(subject)));
+    return this.#site.unseenCalls.filter(
+      ({ caller }) => namespaces.has(namespaceOf(caller)) && !this.#ignored.has(caller),
+    );
   }
 
   isSafe(outcome: QuestionOutcome): boolean {
@@ -142,10 +157,13 @@ export class HarmAcceptancePolicy {
   }
 
   #accepts(finding: WhatIfFinding): boolean {
-    const { kind, subject, workload = subject, down_max_s } = finding;
+    const { subject, workload = subject } = finding;
     if (!isAcceptable(finding)) return false;
-    const isBrief = kind === "interrupted" && (down_max_s ?? Infinity) <= (this.#tolerate ?? -1);
-    return isBrief || this.#ignored.has(subject) || this.#ignored.has(workload);
+    return this.#isBrief(finding) || this.#ignored.has(subject) || this.#ignored.has(workload);
+  }
+
+  #isBrief({ kind, down_max_s }: WhatIfFinding): boolean {
+    return kind === "interrupted" && (down_max_s ?? Infinity) <= (this.#tolerate ?? -1);
   }
 }
 

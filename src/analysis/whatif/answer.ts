@@ -123,6 +123,8 @@ export interface WhatIfContext {
   readonly limits?: readonly string[];
   /** The schedulers, controllers and APIs that moves need, and that the exports do not show. */
   readonly assumed_working?: readonly string[];
+  /** Clauses that state what no export shows. A safe verdict holds only if they are true. */
+  readonly premises?: readonly string[];
   /** A sentence for each pattern of `ignore` that matches nothing. */
   readonly warnings?: readonly string[];
   /**

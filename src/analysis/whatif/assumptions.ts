@@ -30,12 +30,14 @@ export function convertAssumedHarmsToGaps(
   const outcomes = [...cautious];
   let lenient = site;
   for (const [, same] of groupByKey(
-    site.assumptions.toSorted((a, b) => Number(a.mayCause !== undefined) - Number(b.mayCause !== undefined)),
+    site.assumptions.toSorted((a, b) => rankOf(a) - rankOf(b)),
     ({ check, unless, mustUnblock = false }) => `${check} ${unless} ${mustUnblock}`,
   )) {
     const [assumption] = same;
-    const indexes = [...outcomes.keys()].filter((i) =>
-      outcomes[i].findings.some((finding) => mayRestOn(finding, assumption)),
+    const indexes = [...outcomes.keys()].filter(
+      (i) =>
+        outcomes[i].findings.some((finding) => mayRestOn(finding, assumption)) &&
+        same.some(({ array }) => array === undefined || outcomes[i].lostArrays.has(array)),
     );
     if (indexes.length === 0) continue;
     lenient = same.reduce((each, { lift }) => lift(each), lenient);
@@ -72,7 +74,13 @@ export function withPossibleExposures(
   return completed;
 }
 
-function mayRestOn(finding: WhatIfFinding, { check, mustUnblock, mayCause }: SiteAssumption): boolean {
+/** A lost array causes harms of every kind, so the assumptions on arrays are lifted before the others. */
+function rankOf({ array, mayCause }: SiteAssumption): number {
+  return array === undefined ? 1 + Number(mayCause !== undefined) : 0;
+}
+
+function mayRestOn(finding: WhatIfFinding, { check, mustUnblock, mayCause, array }: SiteAssumption): boolean {
+  if (array !== undefined) return isUnsafeFinding(finding);
   if (mayCause !== undefined) return mayCause(finding);
   if (mustUnblock && finding.kind !== "blocked") return false;
   return isUnsafeFinding(finding) && finding.checks?.includes(check) === true;
@@ -102,9 +110,10 @@ function reconciled(
   const possible = cautious.findings.filter(
     (finding) => mayRestOn(finding, assumption) && !remaining.has(harmKey(finding)),
   );
-  if (possible.length === 0) return cautious;
+  if (possible.length === 0 && assumption.array === undefined) return cautious;
   // The lenient outcome also lacks the indirect harms, such as those to the pods of a stranded VM.
   possible.push(...harmsEasedBy(lenient, cautious).filter((harm) => !possible.includes(harm)));
+  if (possible.length === 0) return cautious;
   const common = new Set(cautious.findings.map(findingKey));
   const conditional = possible.map((harm) => ({
     text: `${harm.text.slice(0, -1)}, unless ${unless}.`,

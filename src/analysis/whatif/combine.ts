@@ -19,6 +19,7 @@ const SYSTEM_SERVICE = /^(kube-system|openshift-dns)\//;
 /** The outcome of one question, combined over all random seeds. */
 export interface QuestionOutcome extends Pick<WhatIfAnswer, "drains" | "findings" | "workloads" | "seeds"> {
   readonly gaps: readonly SiteGap[];
+  readonly lostArrays: ReadonlySet<number>;
   /** The seconds until the last component has come back, in the median seed. */
   readonly seconds: number;
 }
@@ -34,6 +35,7 @@ export function combinedOutcome(question: WhatIfQuestion, outcomes: readonly See
     findings: combinedFindings(outcomes),
     workloads: combinedWorkloads(outcomes),
     gaps: combinedGaps(outcomes),
+    lostArrays: new Set(outcomes.flatMap(({ lostArrays }) => lostArrays)),
     seeds: outcomes.length,
     seconds: medianOf(outcomes.map(({ seconds }) => seconds).sort((a, b) => a - b)),
   };

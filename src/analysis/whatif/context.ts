@@ -25,6 +25,7 @@ export function answerContextOf(
     checks: platformCheckResultsOf(scope, outcomes),
     limits: uncheckedRefusalSentences(scope),
     ...(assumed_working.length > 0 && { assumed_working }),
+    ...(site.premises.size > 0 && { premises: [...site.premises] }),
     ...(warnings.length > 0 && { warnings }),
     ...(time < Infinity && { exported_at: new Date(time).toISOString().replace(".000", "") }),
     ...(kinds.size > 0 && {

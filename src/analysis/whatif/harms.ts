@@ -89,12 +89,23 @@ function interruption(
   const part = simulation.context.parts.of(subject);
   const down_s = recorder.downSince.has(part) ? null : Math.round(recorder.longestOutage.get(part) as number);
   const length = down_s === null ? "stays down" : `is down for about ${formatDuration(down_s)}`;
-  const cause = dependency ? `, through ${dependency}` : volumeWaitClause(probe, subject, down_s);
+  const cause = dependency
+    ? `, through ${dependency}`
+    : lostArrayClause(probe, subject) || volumeWaitClause(probe, subject, down_s);
   return {
     ...createFinding("interrupted", name, length + cause),
     down_s,
     ...(dependency && { through: dependency }),
   };
+}
+
+/** Explains an outage by the loss of an array, and returns "" if `subject` has lost none. */
+function lostArrayClause(probe: QuestionSimulationState, subject: ComponentRef): string {
+  if (probe.recorder.stalled.size === 0) return "";
+  const [array] = [subject, ...transitiveDependencies(probe.simulation.context.model, subject)].flatMap(
+    ({ kind, index }) => (kind === "instance" ? (lostArrayOf(probe, index) ?? []) : []),
+  );
+  return array === undefined ? "" : ` without ${array}`;
 }
 
 /** Explains an outage that lasts until a volume is detached by force, and returns "" for any other. */
@@ -282,6 +293,23 @@ function hasCephStopped({ simulation, recorder }: QuestionSimulationState, vm: n
   return monitors.length > 0 && (working < majoritySize(monitors.length) || store.replicas >= holders);
 }
 
+/** Describes the array with the disks of `instance`, if that array has gone down. */
+function lostArrayOf(
+  { site, simulation, recorder }: QuestionSimulationState,
+  instance: number,
+): string | undefined {
+  const { model, parts, state } = simulation.context;
+  const { store, storage, cluster } = state.groupOf(instance);
+  const datastore = model.stores[store];
+  const ofCluster = storage === "shared" ? model.hosts[model.clusters[cluster].hosts[0]].requirements : [];
+  const arrays =
+    datastore?.kind === "external"
+      ? [datastore.domain]
+      : ofCluster.flatMap(({ effect, domains }) => (effect === "stall" ? domains : []));
+  const lost = arrays.find((array) => recorder.longestOutage.has(parts.firstDomain + array));
+  return lost === undefined ? undefined : (site.arrayNames.get(lost) ?? "its shared storage");
+}
+
 function lastingOutage(
   probe: QuestionSimulationState,
   vm: number,
@@ -293,6 +321,12 @@ function lastingOutage(
   const fact = (wasDrained ? stops : undefined) ?? (probe.recorder.lost.has(vm) ? notRestarted : undefined);
   if (fact !== undefined)
     return { ...createFinding("interrupted", name, fact.messageSuffix, [fact.check]), down_s: null };
+  const array = lostArrayOf(probe, vm);
+  if (array !== undefined)
+    return {
+      ...createFinding("interrupted", name, `stays down without ${array}`, ["datastores"]),
+      down_s: null,
+    };
   if (state.volumeDown[vm] === 1) {
     const messageSuffix = hasCephStopped(probe, vm)
       ? "stays down, because Ceph has stopped"

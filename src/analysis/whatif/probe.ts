@@ -67,6 +67,8 @@ export interface SeedOutcome {
   readonly workloads: ReadonlyMap<SiteWorkload, WhatIfWorkload>;
   /** The gaps (facts that the exports or the model lack) that could change the outcome. */
   readonly gaps: readonly SiteGap[];
+  /** The arrays of assumed servers or location that have gone down. */
+  readonly lostArrays: readonly number[];
   /** The time from the start of the question until a component last went up or down, in seconds. */
   readonly seconds: number;
 }
@@ -99,6 +101,8 @@ export class QuestionSimulator {
   readonly #simulation: FailureTestSimulation;
   /** The Kubernetes workloads, each as a list of its instance groups. Only a Job can have several. */
   readonly #workloads: readonly (readonly SiteWorkload[])[];
+  /** The arrays whose servers or location are assumed. */
+  readonly #arrays: readonly number[];
   readonly #state: QuestionSimulationState;
   readonly #operator: SimulatedEngineer;
   #recorder!: QuestionRecorder;
@@ -109,6 +113,7 @@ export class QuestionSimulator {
   constructor(site: LiveSite, questions: readonly WhatIfQuestion[], isForced = false) {
     this.#site = site;
     this.#workloads = workloadsOf(site);
+    this.#arrays = site.assumptions.flatMap(({ array }) => array ?? []);
     const failing = questions.flatMap(({ failures }) =>
       failures.flatMap(({ datastore }) => datastore?.instances ?? []),
     );
@@ -243,6 +248,7 @@ export class QuestionSimulator {
       ],
       workloads: this.#affectedWorkloads(residents, readyBefore),
       gaps,
+      lostArrays: this.#lostArrays(),
       seconds: Math.max(0, this.#recorder.lastChange - start),
     };
   }
@@ -282,6 +288,11 @@ export class QuestionSimulator {
       failed: new Set([...off, ...[...this.#site.hosts.keys()].filter((host) => this.#hasFailed(host))]),
       vms: this.#recorder.lost,
     };
+  }
+
+  #lostArrays(): number[] {
+    const { firstDomain } = this.#simulation.context.parts;
+    return this.#arrays.filter((array) => this.#recorder.longestOutage.has(firstDomain + array));
   }
 
   #awaitReturn(off: readonly number[]): Pick<ActionLog, "waiting" | "exposedMeanwhile"> {

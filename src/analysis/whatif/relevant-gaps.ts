@@ -60,6 +60,7 @@ export function relevantGaps(
   const disturbed = disturbedInstances(probe);
   const drained = new Set(drains.flatMap(({ hosts }) => hosts));
   const named = new Set([...drains, ...failures].map(({ domain }) => domain));
+  const failedDomains = new Set(failures.map(({ domain }) => domain));
   // The failed hosts are listed explicitly, because the recorder sees no failure of a host that was already
   // down.
   const failed = new Set(failures.flatMap(({ hosts }) => hosts));
@@ -74,7 +75,7 @@ export function relevantGaps(
       hosts?.some((host) => (step !== "failure" && drained.has(host)) || (step !== "drain" && isLost(host)))
     )
       return true;
-    if (domains?.some((domain) => named.has(domain))) return true;
+    if (domains?.some((domain) => (step === "failure" ? failedDomains : named).has(domain))) return true;
     if (instances === undefined) return false;
     const touched = step === undefined ? disturbed : step === "drain" ? residents : recorder.lost;
     return needsAll

@@ -194,11 +194,17 @@ export interface SiteHostExclusion {
   readonly only?: "migration";
 }
 
+/** An open question that the user can settle, because no export can. */
+export interface Waivable {
+  /** The name with which `--ignore` declares that the favorable case applies. */
+  readonly waiver?: string;
+}
+
 /**
  * A set of hosts that tolerates only a limited number of its members being out of service, such as the hosts
  * that hold a volume's replicas.
  */
-export interface HostLossLimit<Host = number, User = number> {
+export interface HostLossLimit<Host = number, User = number> extends Waivable {
   readonly check: PlatformCheckName;
   readonly hosts: readonly Host[];
   /** The VMs that count like `hosts`. */
@@ -222,7 +228,7 @@ export interface HostLossLimit<Host = number, User = number> {
 }
 
 /** A worst-case assumption that `whatif` makes where the exports leave a fact open. */
-export interface SiteAssumption {
+export interface SiteAssumption extends Waivable {
   /** The platform check whose findings may be due only to this assumption. */
   readonly check: PlatformCheckName;
   /** The condition under which the assumption is false, worded as the clause that follows "unless". */
@@ -240,6 +246,8 @@ export interface SiteAssumption {
   readonly mustUnblock?: boolean;
   /** Selects the harms that may be due to the assumption. By default, they are those of `check`. */
   readonly mayCause?: (finding: WhatIfFinding) => boolean;
+  /** The array whose servers or location are assumed. Any harm may be due to its loss, and no other. */
+  readonly array?: number;
   /**
    * Set if a failure can leave a quorum or workload exposed on the site that `lift` returns. The text
    * completes the sentence "This holds if ..." in the finding that reports the exposure.
@@ -258,7 +266,7 @@ export interface GapComponents {
  * question disturbs one of its components. A gap that lists no hosts, instances or domains concerns every
  * question.
  */
-export interface SiteGap extends GapComponents {
+export interface SiteGap extends GapComponents, Waivable {
   /** A complete sentence, which the answer lists under `unknowns`. */
   readonly text: string;
   /** True if `text` already tells the user how to close the gap. */
@@ -294,6 +302,12 @@ export interface SiteGap extends GapComponents {
   readonly harm?: WhatIfFinding;
 }
 
+/** A gap about a service that may call any other in its namespace, without the exports showing it. */
+export interface UnseenCalls extends SiteGap {
+  /** The service, as `namespace/name`. */
+  readonly caller: string;
+}
+
 /**
  * A static pod that is not ready. The model represents it as the failure domain `domain`, which is down from
  * the start.
@@ -327,6 +341,13 @@ export interface LiveSite {
    */
   readonly services: ReadonlyMap<number, string>;
   readonly gaps: readonly SiteGap[];
+  /** A phrase such as "the storage tank" for each array that the site serves itself, by its domain. */
+  readonly arrayNames: ReadonlyMap<number, string>;
+  readonly unseenCalls: readonly UnseenCalls[];
+  /** The clauses that state what no export shows, and what a safe verdict rests on. */
+  readonly premises: ReadonlySet<string>;
+  /** The names of the waivers that the user has given. */
+  readonly waived?: ReadonlySet<string>;
   readonly clusters: readonly SiteClusterFacts[];
   readonly limits: readonly SiteHostExclusion[];
   readonly quotas: readonly SiteQuota[];

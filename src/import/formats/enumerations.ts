@@ -48,6 +48,6 @@ export function noteUnknownValues(
     if (!text || knownValueOf(enumeration, text) !== undefined) continue;
     const { field, values, isMinor } = enumeration;
     const details = { field, value: sanitizeForDisplay(text), known: values.join(", ") };
-    addNote(inventory, NOTE_CODES[type], [{ name }], { details, isPreference: isMinor });
+    addNote(inventory, NOTE_CODES[type], [{ name }], { details, isHarmless: isMinor });
   }
 }

@@ -106,7 +106,7 @@ export function kubevirtRules(
     const names = [...new Set(same.map(({ member }) => namespacedNameOf(member.guest)))].map((name) => ({
       name,
     }));
-    addNote(inventory, code, names, { isPreference: !same.some(({ must }) => must) });
+    addNote(inventory, code, names, { isHarmless: !same.some(({ must }) => must) });
   }
   addNote(
     inventory,

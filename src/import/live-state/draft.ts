@@ -17,6 +17,7 @@ import type {
   SiteInstance,
   SiteProgram,
   SiteQuota,
+  UnseenCalls,
 } from "../../analysis/whatif/site.ts";
 import { KUBERNETES_CHECKS } from "../../catalog/checks/kubernetes.ts";
 import type { Domain } from "../../model/domains.ts";
@@ -72,6 +73,9 @@ export class LiveSiteDraft implements LiveSite {
   readonly brokenDaemons: string[] = [];
   readonly services = new Map<number, string>();
   readonly gaps: SiteGap[] = [];
+  readonly arrayNames = new Map<number, string>();
+  readonly unseenCalls: UnseenCalls[] = [];
+  readonly premises = new Set<string>();
   /** The components that stand for each exported object. The keys are a type and a name, as in "VM erp-1". */
   readonly #scopes = new Map<string, GapComponents>();
   readonly #hostByName: ReadonlyMap<string, number>;

@@ -3,16 +3,15 @@
  * faults. The model exists only in memory. The estate that `import` writes describes a healthy site instead.
  */
 
-import type { LiveSite, SiteAssumption, SiteGap } from "../../analysis/whatif/site.ts";
+import type { LiveSite, SiteAssumption } from "../../analysis/whatif/site.ts";
 import { withoutAssumedMonitors } from "../../model/structure/assumed-monitors.ts";
 import { missingExternalCephInputs } from "../ceph/external.ts";
 import type { LiveApplications } from "../formats/workloads/convert.ts";
 import { compileEstate, readInventory } from "../import.ts";
-import type { ImportNote } from "../inventory.ts";
-import { noteProblemAndRemedy, remedyOf } from "../notes/wording.ts";
 import { type EstateLayout, writeEstate } from "../write/estate.ts";
 import { addCephLimits } from "./ceph.ts";
 import { type ClusterDraft, LiveSiteDraft } from "./draft.ts";
+import { addNoteEffects } from "./gaps.ts";
 import { addHypervisorLiveState } from "./hypervisors.ts";
 import { addKubernetesLiveState } from "./kubernetes/cluster.ts";
 import { joinProgramsOfVms } from "./kubernetes/volume-controllers.ts";
@@ -64,7 +63,7 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
   addDatastoreTargets(draft, hypervisors);
   addLeftOutVmGaps(draft, hypervisors, inventory);
   draft.damagedFiles = inventory.damagedFiles;
-  for (const note of notes) for (const gap of gapsOf(draft, note)) draft.gaps.push(gap);
+  addNoteEffects(draft, notes);
   draft.assumptions.push(ORDER_OF_MIGRATIONS);
   return draft;
 }
@@ -80,20 +79,4 @@ function joinNodesToHypervisors(draft: LiveSiteDraft, { hosts }: ClusterDraft, p
   draft.targets = draft.targets
     .filter(({ hosts: [first] }) => draft.model.hosts[first].cluster !== podCluster)
     .map((target) => ({ ...target, hosts: target.hosts.concat(nodeOf.get(target.hosts[0]) ?? []) }));
-}
-
-/** Returns one gap for each object of `note`, or no gaps if the note cannot affect a drain. */
-function gapsOf(draft: LiveSiteDraft, note: ImportNote): SiteGap[] {
-  if (!note.affects.includes("drain")) return [];
-  const { check } = note.definition;
-  const describe = (subject: string): string =>
-    (note.kind === "left out" ? "Not simulated: " : "") + noteProblemAndRemedy(note, subject);
-  const hasRemedy = !note.definition.isRemedyUnprinted && remedyOf(note) !== null;
-  if (note.names.length === 0) return [{ text: describe(""), check, hasRemedy }];
-  return note.names.map((name) => ({
-    text: describe(note.noun === undefined ? ` ${name}` : `the ${note.noun} ${name}`),
-    check,
-    hasRemedy,
-    ...draft.scopeOf(note.definition.objects, name),
-  }));
 }

@@ -15,7 +15,7 @@ interface NoteOptions extends NoteScope {
    * True if the note cannot change a verdict of `whatif`, for example because it is about a constraint that
    * is only preferred.
    */
-  readonly isPreference?: boolean;
+  readonly isHarmless?: boolean;
   /** Overrides the noun of the note's definition, for definitions that apply to several kinds of objects. */
   readonly noun?: string;
 }
@@ -51,7 +51,7 @@ export function addGeneralNote<Code extends NoteCode>(
 
 export function createNote<Code extends NoteCode>(code: Code, ...[options]: NoteArguments<Code>): ImportNote {
   const definition: NoteDefinition = NOTE_CATALOG[code];
-  const { isWarning, isPreference, noun, details, ...scope }: NoteOptions & { details?: unknown } =
+  const { isWarning, isHarmless, noun, details, ...scope }: NoteOptions & { details?: unknown } =
     options ?? {};
   const hasNoun = definition.objects !== "none" && definition.noun !== null;
   return {
@@ -60,7 +60,7 @@ export function createNote<Code extends NoteCode>(code: Code, ...[options]: Note
     definition,
     details,
     kind: isWarning ? "check" : definition.kind,
-    affects: definition.affects.filter((answer) => !(isPreference && answer === "drain")),
+    verdict: isHarmless ? "irrelevant" : definition.verdict,
     noun: hasNoun ? (noun ?? definition.noun ?? definition.objects) : undefined,
     names: [],
   };

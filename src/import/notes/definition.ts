@@ -6,6 +6,7 @@
  * answers until the user closes or accepts it.
  */
 import type { PlatformCheckName } from "../../catalog/checks/index.ts";
+import type { VerdictEffect } from "./verdict-effects.ts";
 
 /** The heading under which the import prints a note. `check` means inconsistent or incomplete exports. */
 export type NoteHeading = "check" | "assumed" | "left out" | "rounded";
@@ -20,13 +21,11 @@ export type NoteObjectType =
   "cluster" | "host" | "node" | "VM" | "guest" | "rule" | "workload" | "service" | "file" | "other" | "none";
 
 /**
- * An answer that a gap can change.
+ * An answer about the estate that a gap can change.
  * - `estimate`: the yearly downtime.
  * - `sizing`: the capacity or the placement that `size` plans for.
- * - `drain`: a verdict of `whatif`, which is `unknown` if the question touches the gap's objects. A fact that
- *   `whatif` models by itself, such as a cordon, does not count.
  */
-export type AffectedAnswer = "estimate" | "sizing" | "drain";
+export type AffectedAnswer = "estimate" | "sizing";
 
 export interface NoteDefinition {
   /**
@@ -46,7 +45,9 @@ export interface NoteDefinition {
    * the objects' names without a count or noun.
    */
   readonly noun?: string | null;
-  readonly affects: readonly [AffectedAnswer, ...AffectedAnswer[]];
+  /** If the list is empty, the note concerns only `whatif`, and the estate does not store it. */
+  readonly affects: readonly AffectedAnswer[];
+  readonly verdict: VerdictEffect;
   /** The `whatif` check that the note leaves undecided. The default is the check for complete exports. */
   readonly check?: PlatformCheckName;
   /**

@@ -11,7 +11,8 @@ function sizeRemedy(source: string | undefined): string | null {
 
 const UNKNOWN_VALUES = {
   kind: "check",
-  affects: ["estimate", "sizing", "drain"],
+  affects: ["estimate", "sizing"],
+  verdict: { touches: "objects" },
   text: (subject, { field, value, known }: Record<"field" | "value" | "known", string>) =>
     `The value "${value}" in "${field}" of ${subject} is none of those that quorate understands (${known}).`,
   remedy: "Export again, or replace the value.",
@@ -27,6 +28,7 @@ export const MACHINE_NOTES = {
     kind: "check",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     isListedLate: true,
     text: (subject) => `Excluded a cluster with ${subject} because the exports list none of its hosts.`,
     remedy: null,
@@ -35,6 +37,7 @@ export const MACHINE_NOTES = {
     kind: "assumed",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: "cautious",
     text: (subject) => `In ${subject}, recovery from a host failure is manual.`,
     remedy: 'If you use Masakari or fencing, set "recovery" (see quorate platforms).',
     key: "recovery",
@@ -43,6 +46,7 @@ export const MACHINE_NOTES = {
     kind: "assumed",
     objects: "none",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     text: () =>
       "OpenStack has three controllers in addition to its hypervisors, spread over the same locations.",
     remedy: null,
@@ -52,6 +56,7 @@ export const MACHINE_NOTES = {
     kind: "assumed",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: "irrelevant",
     text: (subject) =>
       `The exports do not give the peak CPU load of ${subject}, but at most that of one moment.`,
     remedy: 'Set "demand" to the peak.',
@@ -62,6 +67,7 @@ export const MACHINE_NOTES = {
     kind: "assumed",
     objects: "none",
     affects: ["estimate", "sizing"],
+    verdict: { premise: "omitted" },
     isListedLate: true,
     text: () => "vCenter runs as one additional VM in the first vSphere cluster.",
     remedy: null,
@@ -70,6 +76,7 @@ export const MACHINE_NOTES = {
     kind: "rounded",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) => `Reduced the size of ${subject} to fit on a host.`,
     remedy: null,
     groupKeys: ["cpu|memory"],
@@ -78,6 +85,7 @@ export const MACHINE_NOTES = {
     kind: "left out",
     objects: "VM",
     affects: ["estimate"],
+    verdict: "exact",
     isListedLate: true,
     text: (subject, { topics }: { topics: string }) =>
       `What may keep ${subject} from moving or restarting: ${topics}.`,
@@ -87,6 +95,7 @@ export const MACHINE_NOTES = {
     kind: "assumed",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     text: (subject) =>
       `Hosts are assumed to lack hyperthreading, so some have too few CPU threads for ${subject}.`,
     remedy: 'Export the threads of the hosts, or set their "threadsPerCore".',
@@ -95,6 +104,7 @@ export const MACHINE_NOTES = {
     kind: "assumed",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "irrelevant",
     text: (subject, { gigabytes }: { gigabytes: number }) =>
       `The exports do not give the disk size of ${subject}, so ${gigabytes} GB each are assumed.`,
     remedy: 'Set "disk".',
@@ -104,6 +114,7 @@ export const MACHINE_NOTES = {
     kind: "rounded",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) =>
       `Changed the storage, priority or HA settings of ${subject} to match the other VMs with the same rule or role.`,
     remedy: null,
@@ -112,6 +123,7 @@ export const MACHINE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) =>
       `Relaxed the overcommit or admission control limits of ${subject} so that all running VMs can be placed.`,
     remedy: null,
@@ -121,6 +133,7 @@ export const MACHINE_NOTES = {
     kind: "assumed",
     objects: "VM",
     affects: ["estimate"],
+    verdict: "cautious",
     text: (subject) =>
       `Kept ${subject} on the hosts that have their present CPU features, although a restart may not need these.`,
     remedy: 'Set "in" if the VMs may start on any host.',
@@ -130,6 +143,7 @@ export const MACHINE_NOTES = {
     kind: "rounded",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) =>
       `Allowed ${subject} to restart in any zone, because VMs with the same rule or role span zones.`,
     remedy: null,
@@ -140,6 +154,7 @@ export const MACHINE_NOTES = {
     kind: "rounded",
     objects: "rule",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "objects", isWaivable: true },
     isListedLate: true,
     text: (subject) =>
       `Applied ${subject} per host instead of per zone, because the hosts are not in several known zones.`,
@@ -149,6 +164,7 @@ export const MACHINE_NOTES = {
     kind: "rounded",
     objects: "rule",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) =>
       `Treated ${subject} as soft anti-affinity because there are more VMs than hosts or zones.`,
     remedy: null,
@@ -159,6 +175,7 @@ export const MACHINE_NOTES = {
     kind: "left out",
     objects: "rule",
     affects: ["estimate", "sizing"],
+    verdict: "irrelevant",
     isListedLate: true,
     text: (subject) => `${subject} with too few running VMs.`,
     remedy: null,
@@ -168,6 +185,7 @@ export const MACHINE_NOTES = {
     objects: "rule",
     noun: "VM-VM affinity rule",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) => `${subject}. Only a rule that keeps VMs without anti-affinity on one host is modeled.`,
     remedy: null,
   },
@@ -176,6 +194,7 @@ export const MACHINE_NOTES = {
     objects: "rule",
     noun: "soft VM-host affinity rule",
     affects: ["estimate", "sizing"],
+    verdict: "irrelevant",
     text: (subject) =>
       `${subject}. A preference is modeled only if its hosts are exported, and if failback is on.`,
     remedy: null,
@@ -185,7 +204,8 @@ export const MACHINE_NOTES = {
     gapName: "no-host-satisfies",
     kind: "left out",
     objects: "rule",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     check: "host-rules",
     isListedLate: true,
     text: (subject) => `${subject} that no host in the exports satisfies.`,
@@ -196,6 +216,7 @@ export const MACHINE_NOTES = {
     objects: "rule",
     noun: "anti-affinity rule",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) => `${subject} whose VMs all have a stronger rule. Each VM keeps only one.`,
     remedy: null,
   },
@@ -203,6 +224,7 @@ export const MACHINE_NOTES = {
     kind: "rounded",
     objects: "rule",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) =>
       `Applied ${subject} only partially, because some of the VMs have other rules or roles.`,
     remedy: null,
@@ -213,6 +235,7 @@ export const MACHINE_NOTES = {
     kind: "left out",
     objects: "none",
     affects: ["estimate"],
+    verdict: "irrelevant",
     isListedLate: true,
     text: () => "The VMs are too many to list, so services cannot name them.",
     remedy: null,
@@ -223,6 +246,7 @@ export const MACHINE_NOTES = {
     kind: "left out",
     objects: "none",
     affects: ["estimate"],
+    verdict: "irrelevant",
     isListedLate: true,
     text: () =>
       "The VMs are too many to list their hosts, so a VM that a service names starts on a random host.",
@@ -231,7 +255,8 @@ export const MACHINE_NOTES = {
   "missing-vm-sizes": {
     kind: "check",
     objects: "VM",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     check: "capacity",
     text: (subject, _source: string | undefined) =>
       `The exports do not give the size of ${subject}, so 2 vCPUs and 4 GiB are assumed.`,
@@ -243,7 +268,8 @@ export const MACHINE_NOTES = {
     variant: 1,
     kind: "check",
     objects: "host",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     check: "capacity",
     text: (subject, _source: string | undefined) =>
       `The exports do not give the memory of ${subject}, so sufficient capacity is assumed.`,
@@ -254,7 +280,8 @@ export const MACHINE_NOTES = {
     variant: 2,
     kind: "check",
     objects: "host",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     check: "capacity",
     text: (subject, _source: string | undefined) =>
       `The exports do not give the size of ${subject}, so sufficient capacity is assumed.`,

@@ -7,6 +7,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     isListedLate: true,
     text: (subject) =>
       `Modeled the disks of ${subject} as mirrored, although their datastores may be at only one site.`,
@@ -17,6 +18,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     isListedLate: true,
     text: (subject) =>
       `The exports have ${subject} on Ceph's tiebreaker. In the model, that host runs only instances that name it under "in".`,
@@ -27,6 +29,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "host",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
     isListedLate: true,
     text: (subject) => `Found ${subject} named like a vSAN witness, but no cluster with two fault domains.`,
     remedy: 'If a cluster is stretched, add the column "vSAN Fault Domain Name" to the vHost sheet.',
@@ -35,6 +38,7 @@ export const STORAGE_NOTES = {
     kind: "assumed",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: "not checked",
     text: (subject) =>
       `The datastore of ${subject} is unknown. It is taken to be vSAN, because the cluster has fault domains.`,
     remedy: null,
@@ -44,6 +48,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "host",
     affects: ["estimate", "sizing"],
+    verdict: { premise: "witnesses" },
     text: (subject) =>
       `Treated ${subject} as vSAN witness only. A witness runs no VMs and is modeled as a third site, unless the exports locate it.`,
     remedy: null,
@@ -52,6 +57,7 @@ export const STORAGE_NOTES = {
     kind: "rounded",
     objects: "VM",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "objects", step: "failure", isWaivable: true },
     text: (subject, { instead }: { instead: string }) =>
       `The disks of ${subject} are modeled as ${instead} storage because the cluster has too few hosts for distributed storage.`,
     remedy: null,
@@ -62,6 +68,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
     isListedLate: true,
     text: (subject) =>
       `The storage of ${subject} is not modeled as stretched, because the location data divides one of its two sites.`,
@@ -72,6 +79,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     isListedLate: true,
     text: (subject) =>
       `No VM or volume of ${subject} is known to be on Ceph, so its stretch mode is not modeled.`,
@@ -82,6 +90,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: "both readings",
     text: (subject) => `The exports show no QDevice for ${subject}, so losing either site stops the other.`,
     remedy:
       'If you have one, set "management" to a service with a corosync quorum of the hosts and its site.',
@@ -92,6 +101,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: "irrelevant",
     isListedLate: true,
     text: (subject, { limit }: { limit: number }) =>
       `No links are modeled between the sites of ${subject}, because links can join only ${limit} locations, and none inside another.`,
@@ -101,6 +111,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject, { isLocated }: { isLocated: boolean }) =>
       `Modeled ${subject} with Ceph in stretch mode: two replicas at each site, and a tiebreaker.${isLocated ? "" : " Every host at the two sites is assumed to have OSDs."}`,
     remedy: null,
@@ -110,6 +121,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     text: (subject) =>
       `Hosts at both sites of ${subject} mount the same datastores. The exports do not describe the arrays, so a mirrored pair is assumed, and every host reaches both arrays.`,
     remedy:
@@ -122,6 +134,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: "irrelevant",
     text: (subject) =>
       `The exports do not give the preferred site of ${subject}, so the first in alphabetical order is assumed.`,
     remedy: 'Check "preferred" under "storage".',
@@ -133,6 +146,7 @@ export const STORAGE_NOTES = {
     kind: "assumed",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: "irrelevant",
     text: (subject) => `The preferred site of ${subject} is inferred from the names.`,
     remedy: 'To change it, set "preferred" under "storage".',
     key: "storage.*.preferred",
@@ -142,6 +156,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     isListedLate: true,
     text: (subject, { level }: { level: string }) =>
       `The vSAN fault domains of ${subject} do not match the hosts' locations, so replicas are only kept on different ${level}s.`,
@@ -152,6 +167,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: { premise: "mirroring" },
     isListedLate: true,
     text: (subject) =>
       `Treated ${subject} as two-node vSAN, with a replica on each host and an external witness.`,
@@ -162,6 +178,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: { premise: "mirroring" },
     isListedLate: true,
     text: (subject, { level }: { level?: string }) =>
       `Treated ${subject} with two fault domains as stretched vSAN, with a witness and one replica in each fault domain${level ? ` (modeled as a ${level})` : ""}. The exports have no storage policies, so every VM on vSAN is assumed to be mirrored.`,
@@ -173,6 +190,7 @@ export const STORAGE_NOTES = {
     kind: "assumed",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: "exact",
     text: (subject) =>
       `Some hosts of ${subject} are older than ESXi 7.0 U3, so vSAN does not survive losing the witness after a fault domain ("adaptiveQuorum: false").`,
     remedy: null,
@@ -184,6 +202,7 @@ export const STORAGE_NOTES = {
     kind: "assumed",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: "irrelevant",
     text: (subject) => `The exports have no ESXi version for ${subject}, so 7.0 U3 or later is assumed.`,
     remedy: 'For earlier releases, set "adaptiveQuorum: false" under "storage".',
     key: "storage.vsan.adaptiveQuorum",
@@ -195,6 +214,7 @@ export const STORAGE_NOTES = {
     objects: "file",
     noun: null,
     affects: ["estimate", "sizing"],
+    verdict: "irrelevant",
     isListedLate: true,
     text: (subject) => `The Ceph cluster${subject} is not in stretch mode, so its settings are not imported.`,
     remedy: null,
@@ -205,6 +225,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: { premise: "witnesses" },
     text: (subject) => `Assigned the vSAN witnesses to ${subject} in alphabetical order.`,
     remedy: 'Check "witness" under "storage".',
     key: "storage.vsan.witness",
@@ -215,6 +236,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: { premise: "witnesses" },
     text: (subject) => `Assumed that ${subject} share one vSAN witness.`,
     remedy: null,
     key: "storage.vsan.witness",
@@ -225,6 +247,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: { premise: "witnesses" },
     text: (subject) => `Found no vSAN witness host for ${subject}, so one at a third site is assumed.`,
     remedy: null,
     key: "storage.vsan.witness",
@@ -235,6 +258,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate"],
+    verdict: "exact",
     text: (subject) => `The witness appliance of ${subject} runs in the cluster that depends on it.`,
     remedy: null,
     key: "storage.vsan.witness",
@@ -245,6 +269,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: "irrelevant",
     text: (subject) => `Soft VM-host rules divide the hosts of ${subject} in two, as in a metro cluster.`,
     remedy: 'If these are two sites, import a location table with the column "site".',
     key: "storage",
@@ -255,6 +280,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "cluster",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     text: (subject) =>
       `The exports do not show that most VMs of ${subject} use datastores that both sites mount. The disks are assumed to be on one array at the first site.`,
     remedy: 'Set "storage" to the real arrays.',
@@ -266,6 +292,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "file",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
     isListedLate: true,
     text: (subject) =>
       `Ignored Ceph's stretch mode in ${subject}: each site needs two hosts for its two replicas.`,
@@ -277,6 +304,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "file",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
     isListedLate: true,
     text: (subject) =>
       `Ignored Ceph's stretch mode in ${subject}: its monitors or zones match several clusters.`,
@@ -288,6 +316,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "file",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
     isListedLate: true,
     text: (subject) =>
       `Ignored Ceph's stretch mode in ${subject}: its monitors or zones match the physical hosts of no cluster that can run Ceph.`,
@@ -299,6 +328,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "file",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
     isListedLate: true,
     text: (subject) =>
       `Ignored Ceph's stretch mode in ${subject}: the arbiter zone has several hosts, but a witness can be only one of them.`,
@@ -310,6 +340,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "file",
     affects: ["estimate", "sizing"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
     isListedLate: true,
     text: (subject) =>
       `Ignored Ceph's stretch mode in ${subject}: the hosts other than the tiebreaker are not all in two known sites.`,
@@ -320,6 +351,7 @@ export const STORAGE_NOTES = {
     objects: "VM",
     key: "storage",
     affects: ["estimate", "sizing"],
+    verdict: "cautious",
     text: (subject) =>
       `The storage of ${subject} is unknown. It is taken to be the Ceph that runs on the same hosts.`,
     remedy: null,
@@ -330,6 +362,7 @@ export const STORAGE_NOTES = {
     noun: "OSD host",
     key: "storage",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     text: (subject) => `No machine of the cluster matches ${subject}, whose failures are not modeled.`,
     remedy: 'Correct the names, or add those hosts to the scenario and name them under "storage".',
   },
@@ -337,7 +370,8 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "other",
     noun: "OSD",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     text: (subject) => `The OSD tree does not give the host or the state of ${subject}.`,
     remedy: 'Add the complete output of "ceph osd tree -f json".',
   },
@@ -345,7 +379,8 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "file",
     noun: null,
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     text: (subject) => `The hosts of the OSD tree${subject} match no host, node or VM.`,
     remedy: "Make the names agree. If that Ceph runs on other machines, leave the file out.",
   },
@@ -355,7 +390,8 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "file",
     noun: null,
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     isListedLate: true,
     text: (subject) =>
       `The monitors of the map${subject} match no machine or pod of a cluster that can use Ceph.`,
@@ -367,6 +403,7 @@ export const STORAGE_NOTES = {
     noun: "Ceph monitor",
     key: "storage",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     text: (subject) => `No single host, node or running VM matches ${subject}.`,
     remedy: "Make the names agree, or add the export that lists those machines.",
   },
@@ -375,6 +412,7 @@ export const STORAGE_NOTES = {
     objects: "VM",
     key: "storage",
     affects: ["estimate", "sizing"],
+    verdict: "cautious",
     text: (subject) => `Ceph runs in ${subject}, whose own disks are therefore taken to be local.`,
     remedy: null,
   },
@@ -382,7 +420,8 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "other",
     noun: "workload",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     text: (subject) => `No volume or storage class says whether ${subject} can do without Ceph.`,
     remedy: 'Add the output of "kubectl get pvc,pv,sc -A -o json".',
   },
@@ -390,7 +429,8 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "other",
     noun: "Ceph pool",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     text: (subject) =>
       `The files have pools of Rook, but lack ${subject} that volumes use. Three copies are assumed.`,
     remedy: 'Add the output of "kubectl get cephblockpool,cephfilesystem -A -o json".',
@@ -399,7 +439,8 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "other",
     noun: "Ceph pool",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     text: (subject) => `The files give neither copies nor shards for ${subject}. Three copies are assumed.`,
     remedy: 'Add the complete output of "kubectl get cephblockpool,cephfilesystem -A -o json".',
   },
@@ -407,6 +448,7 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "host",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) =>
       `OpenShift Data Foundation invented the racks of ${subject}, so they only separate Ceph's copies.`,
     remedy: "Add a location table.",
@@ -416,6 +458,7 @@ export const STORAGE_NOTES = {
     objects: "other",
     noun: "host",
     affects: ["estimate", "sizing"],
+    verdict: "both readings",
     text: (subject) =>
       `The exports disagree on whether ${subject} can hold Ceph's data. The model keeps data there, and rebuilds nothing.`,
     remedy: "Export the OSD tree and the pods at the same time.",
@@ -425,6 +468,7 @@ export const STORAGE_NOTES = {
     objects: "workload",
     key: "storage",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) =>
       `A Ceph pool of ${subject} has fewer failure domains than its rule needs, so it is degraded from the start.`,
     remedy: "Add failure domains, or correct the pool or the locations.",
@@ -434,6 +478,7 @@ export const STORAGE_NOTES = {
     objects: "workload",
     key: "storage",
     affects: ["estimate", "sizing"],
+    verdict: "exact",
     text: (subject) =>
       `The volumes of ${subject} may be on several Ceph clusters, of which only one is modeled.`,
     remedy: "Add the PersistentVolumes, or import each Ceph cluster separately.",
@@ -442,7 +487,8 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "other",
     noun: "pool field",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     text: (subject) => `Ignored ${subject}, which may change where Ceph keeps its data.`,
     remedy: 'Check the CRUSH rule, and set "storage" to match it.',
   },
@@ -450,7 +496,8 @@ export const STORAGE_NOTES = {
     kind: "check",
     objects: "other",
     noun: "device class name",
-    affects: ["estimate", "sizing", "drain"],
+    affects: ["estimate", "sizing"],
+    verdict: { touches: "objects" },
     text: (subject) =>
       `A Ceph pool uses ${subject}, which not every OSD host is known to have. The model uses all of them.`,
     remedy: 'Add the output of "ceph osd tree -f json", or list the pool\'s hosts under "storage".',

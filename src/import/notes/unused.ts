@@ -21,6 +21,7 @@ function notUsedFrom(source: string): UnusedInputNote {
     kind: "check",
     objects: "none",
     affects: ["estimate", "sizing"],
+    verdict: { premise: "unused" },
     isListedLate: true,
     text: (_, { parts, isShortened }) =>
       `Not used from ${source}: ${parts}.${isShortened ? ' estate.yaml lists them under "Excluded".' : ""}`,

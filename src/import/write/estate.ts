@@ -164,6 +164,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
       createNote("single-links", { settings: sites.linkNames.map((name) => `domains.${name}.count`) }),
     );
   const leftOut = leftOutOf(inventory);
+  const gaps = [...notes, ...notesOnMissingDomains(missing)];
   const sentences = (kind: NoteHeading) => noteSentencesOfKind(notes, kind, isAnonymous);
   const lines = [
     ...headerLines({ summary, leftOut, missing, clusters }, titles, written, sentences),
@@ -179,12 +180,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
       ),
     ),
     ...block("exported", exportedTotalsYamlLines(written, inventory, names)),
-    ...block(
-      "gaps",
-      keepsLiveState
-        ? []
-        : importGapYamlLines([...notes, ...notesOnMissingDomains(missing)], written, withPods, isAnonymous),
-    ),
+    ...block("gaps", keepsLiveState ? [] : importGapYamlLines(gaps, written, withPods, isAnonymous)),
     ...block("vms", vms),
   ];
   const apis = basic.flatMap(([name, , apiOf]) => (apiOf ? name : []));
@@ -199,7 +195,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     hypervisors: written.flatMap(({ name, source }) => (source.vms.length > 0 ? name : [])),
     services: [...basic.map(([name]) => name), ...graph.map(({ name }) => name)],
     graph,
-    ...(keepsLiveState && { layout: { clusters: written, withPods, names, domains, notes, apis } }),
+    ...(keepsLiveState && { layout: { clusters: written, withPods, names, domains, notes: gaps, apis } }),
   };
 }
 

@@ -40,7 +40,7 @@ export function importGapYamlLines(
   isAnonymous: boolean,
 ): string[] {
   const scopes = new GapScopeResolver(clusters, withPods);
-  const relevant = notes.filter(({ affects }) => affects.includes("estimate") || affects.includes("sizing"));
+  const relevant = notes.filter(({ definition }) => definition.affects.length > 0);
   const gaps = groupSimilarNotes(
     sortByName(relevant, (note) => `${rankOf(note)} ${noteProblemAndRemedy(note, "")}`),
   );

@@ -9,7 +9,7 @@ import { groupByKey } from "../../text/format/grouped.ts";
 
 /** The words that have a special meaning in a scenario wherever a name can appear. */
 const RESERVED_WORDS =
-  "none host all any one unknown shared local empty vsan ceph longhorn aos site zone room row rack switch feed array controllers vcenter etcd management-plane constructor";
+  "none host all any one unknown shared undescribed local empty vsan ceph longhorn aos site zone room row rack switch feed array controllers vcenter etcd management-plane constructor";
 const LENGTH_MAX = 60;
 
 /** A namespace that assigns valid, unique names to the objects in estate.yaml. */

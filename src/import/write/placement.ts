@@ -108,7 +108,9 @@ function apartBy(
   places: { host: number; zone: number },
 ): RawMap {
   const over = rule.byZone && places.zone > 1 ? "zone" : "host";
-  addNote(context, "zone-rules-per-host", rule.byZone && over === "host" ? [rule] : []);
+  addNote(context, "zone-rules-per-host", rule.byZone && over === "host" ? [rule] : [], {
+    isHarmless: context.cluster.hosts.every(({ place }) => place.zone !== undefined),
+  });
   // If a KubeVirt VM's anti-affinity term selects only other VMs, use a strict spread rule. With `apart`, the
   // VM would also avoid its own pod, and so could not migrate within its zone.
   const isMutualOnly = rule.selectsOwnPod === false && over === "zone";

@@ -69,10 +69,12 @@ export function whatifNextStepsView({ safe_with, next_steps, findings }: WhatIfA
 }
 
 export function whatifCaveatsView(
-  { warnings = [], assumed_working, exported_at, reboot_s }: WhatIfContext,
+  { warnings = [], assumed_working, exported_at, reboot_s, premises }: WhatIfContext,
   { now }: WhatIfViewOptions,
+  isSafe: boolean,
 ): Blocks {
   const notes = [
+    isSafe && premises && `"Safe" presumes that ${joined(premises)}.`,
     assumed_working && `Not in the exports, and assumed to work: ${joined(assumed_working)}.`,
     reboot_s && rebootSentence(reboot_s),
     exported_at && ageSentence(exported_at, now),

@@ -60,7 +60,7 @@ export function whatifView(answer: WhatIfAnswer, view: WhatIfViewOptions): Docum
       mayOnlyWait(answer) &&
         text("If the drained nodes return soon, ask with --reboot, which lets pods wait."),
       whatifNextStepsView(answer),
-      whatifCaveatsView(answer, view),
+      whatifCaveatsView(answer, view, verdict === "safe"),
       whatifChecksView(answer, view.isWhole),
     ],
   };
@@ -155,7 +155,7 @@ export function whatifTableView(answers: WhatIfTable, view: WhatIfViewOptions): 
       ]),
       listOf("Already broken or out of service", already, view.isWhole ? Infinity : ITEMS_ON_SCREEN / 2),
       text(quietLine("For the reasons, add --drain NAME, --fail NAME or --reboot NAME.")),
-      whatifCaveatsView(answers, view),
+      whatifCaveatsView(answers, view, true),
       whatifChecksView(answers, view.isWhole),
     ],
   };

@@ -27,7 +27,7 @@ describe("an enumerated column", () => {
     ["safe", "DRS is only partially automated", { cluster: { "DRS default VM behavior": 1 } }],
     ["safe", "", { app: { Powerstate: 1, "Connection state": 0, "FT State": 0 } }],
     ["unknown", "Fault Tolerance", { app: { "FT State": 5 } }],
-    ["safe", "", { app: { "Latency Sensitivity": "hoch" } }],
+    ["unknown", "--ignore ignored-latency-sensitivity", { app: { "Latency Sensitivity": "hoch" } }],
     ["unknown", '"VMotion support"', { hosts: [{}, { "VMotion support": "nee" }, {}] }],
     ["unknown", '"Cluster rule(s)"', { app: { "Cluster rule(s)": "Trennen", "Cluster rule name(s)": "r" } }],
   ])("makes a drain %s (%s)", async (verdict, text, parts) => {

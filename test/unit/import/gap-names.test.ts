@@ -3,10 +3,12 @@
  * the names into their scenarios, as in `gaps: {missing-dns: accepted}`, so a released name must never
  * change.
  */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { createNote } from "../../../src/import/notes/add.ts";
 import { NOTE_CATALOG, NOTES_BY_SUBJECT } from "../../../src/import/notes/catalog.ts";
+import { HANDLED_EFFECTS, PREMISES } from "../../../src/import/notes/verdict-effects.ts";
 import { noteProblemSentence, noteSentencesOfKind, remedyOf } from "../../../src/import/notes/wording.ts";
 import { importGapYamlLines } from "../../../src/import/write/gaps.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
@@ -70,8 +72,15 @@ test("a note that can change only a drain is no gap of the estate", () => {
 });
 
 test("a constraint that is only preferred cannot change a drain", () => {
-  expect(createNote("namespace-selector").affects).toContain("drain");
-  expect(createNote("namespace-selector", { isPreference: true }).affects).not.toContain("drain");
+  expect(createNote("namespace-selector").verdict).toEqual({ touches: "objects" });
+  expect(createNote("namespace-selector", { isHarmless: true }).verdict).toBe("irrelevant");
+});
+
+// A premise lets a verdict be safe without evidence, so a new one needs a decision.
+test("a safe verdict rests on these premises alone", () => {
+  const used = Object.values(NOTE_CATALOG).flatMap(({ verdict }) => verdict.premise ?? []);
+  const expected = "calls joins mirroring omitted replicas supplies unused witnesses".split(" ");
+  expect([[...new Set(used)].sort(), Object.keys(PREMISES).sort()]).toEqual([expected, expected]);
 });
 
 test("one sentence counts each kind of object by its own noun", () => {
@@ -84,21 +93,46 @@ test("one sentence counts each kind of object by its own noun", () => {
   ]);
 });
 
+const UNKNOWN_EFFECTS = {
+  objects: "A question that disturbs the gap's objects is unknown.",
+  domains: "A question that names a failure domain is unknown.",
+  locations: "A question that names a room, zone or site is unknown.",
+  callees: "A question is unknown if `--ignore` hides an outage in the namespace of the gap's services.",
+};
+
+function effectOf({ verdict }) {
+  if (typeof verdict === "string") return verdict;
+  if (verdict.premise) return `premise: ${verdict.premise}`;
+  return [`unknown: ${verdict.touches}`, verdict.step ?? [], verdict.isWaivable ? "waivable" : []]
+    .flat()
+    .join(", ");
+}
+
+const LEGEND = [
+  ...Object.entries(UNKNOWN_EFFECTS).map(([name, text]) => [`unknown: ${name}`, text]),
+  ["failure", "Only a failure is unknown, and no drain."],
+  ["waivable", "No export can close the gap. `--ignore` with its name declares it harmless."],
+  ...Object.entries(HANDLED_EFFECTS),
+  ...Object.entries(PREMISES).map(([name, text]) => [`premise: ${name}`, `A safe verdict holds if ${text}.`]),
+];
+
 function rowOf(code) {
   const note = example(code);
   const { gapName = code, affects } = note.definition;
   const subject =
     note.noun === undefined ? "" : `*${note.noun.replace(/((?<![aeiou])y)?$/, (y) => (y ? "ies" : "s"))}*`;
   const text = [noteProblemSentence(note, subject), remedyOf(note) ?? []].flat().join(" ");
-  return `| \`${gapName}\` | ${affects.join(", ")} | ${text.replaceAll("|", "\\|")} |`;
+  return `| \`${gapName}\` | ${affects.join(", ")} | ${effectOf(note)} | ${text.replaceAll("|", "\\|")} |`;
 }
 
 test(`${PAGE} lists every gap`, { tags: ["docs"] }, () => {
   const rows = Object.entries(NOTES_BY_SUBJECT).flatMap(([subject, entries]) => [
-    `| **${subject}** |||`,
+    `| **${subject}** ||||`,
     ...Object.keys(entries).map(rowOf).sort(),
   ]);
   const text = readFileSync(PAGE, "utf8");
-  const head = "| gap | can change | text and remedy |\n|---|---|---|\n";
-  expectGenerated(PAGE, `${text.slice(0, text.indexOf(head))}${head}${rows.join("\n")}\n`);
+  const head = "| effect on `whatif` | meaning |\n|---|---|\n";
+  const legend = LEGEND.map(([name, meaning]) => `| ${name} | ${meaning} |\n`).join("");
+  const gaps = `| gap | can change | effect on \`whatif\` | text and remedy |\n|---|---|---|---|\n${rows.join("\n")}`;
+  expectGenerated(PAGE, `${text.slice(0, text.indexOf(head))}${head}${legend}\n${gaps}\n`);
 });

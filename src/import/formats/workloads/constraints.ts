@@ -47,7 +47,7 @@ export function podConstraintsOf(
     if (among.length === 0) notes.unused("unmatched placement rule", name);
     else if (over === HOSTNAME_LABEL || nodes.some(({ labels }) => Object.hasOwn(labels, over)))
       return [{ over, among, isPerRevision }];
-    else addNoteOnObjects(notes, "unknown-topology-key", [workload], { isPreference });
+    else addNoteOnObjects(notes, "unknown-topology-key", [workload], { isHarmless: isPreference });
     return [];
   };
   const [attracting, wished] = termsOf(affinity?.podAffinity);
