@@ -3,6 +3,7 @@
 import type { RawMap } from "../scenario/paths.ts";
 import type { RealWorkload } from "../scenario/real-names.ts";
 import type { KubernetesNode } from "./node.ts";
+import type { StorageSource } from "./storage-source.ts";
 
 /** What runs in one Kubernetes cluster. */
 export interface InventoryApplications {
@@ -13,6 +14,16 @@ export interface InventoryApplications {
   readonly webhooks: ReadonlyMap<number, readonly InventoryService[]>;
   /** Returns the service that stands for the workload `id`. */
   readonly serviceOfWorkload: (id: number) => InventoryService | undefined;
+  readonly endpoints: readonly ServiceEndpoint[];
+}
+
+/** A Kubernetes Service, with its IP addresses and the `id` of each workload behind it. */
+export interface ServiceEndpoint {
+  readonly name: string;
+  readonly namespace: string;
+  readonly clusterIp?: string;
+  readonly addresses: readonly string[];
+  readonly workloads: () => readonly number[];
 }
 
 /**
@@ -31,6 +42,8 @@ export interface InventoryService {
    * pods. It is set only if the evidence is weak.
    */
   readonly quorumGuess?: string;
+  /** True if the service is taken to need several replicas only because its software is not recognized. */
+  readonly isReplicationUnknown?: boolean;
   readonly define?: ServiceKeysBuilder;
   readonly calls: Map<InventoryService, InventoryCall>;
   /**
@@ -151,6 +164,8 @@ export interface InventoryWorkload {
    * It is set only if there is no firm evidence.
    */
   readonly storeGuess?: string;
+  /** The node that runs Longhorn's share manager for the workload's volume. */
+  readonly shareManager?: KubernetesNode;
   /** The remaining keys of the workload in scenario syntax, such as `maxSurge`. */
   readonly settings: RawMap;
 }
@@ -166,6 +181,7 @@ export interface InventoryVolume {
   readonly onNodes?: VolumeProtection;
   /** True if the exports do not say which driver provides one of its claims. */
   readonly isUnresolved?: boolean;
+  readonly sources: readonly StorageSource[];
   readonly size: number;
 }
 

@@ -20,6 +20,7 @@ import { describeCephLayouts } from "./ceph/layout.ts";
 import { WHATIF_IMPORT_FORMATS } from "./formats/index.ts";
 import { noteUnmatchedCalls } from "./formats/observed-calls.ts";
 import type { Inventory, InventoryCluster } from "./inventory.ts";
+import { joinBackings } from "./join/backings.ts";
 import { keepVmsOffClosedHosts } from "./join/closed-hosts.ts";
 import { addCrushLocations } from "./join/crush-locations.ts";
 import { joinFaultDomains } from "./join/fault-domains.ts";
@@ -129,6 +130,7 @@ function joinInventory(inventory: Inventory, firstFile: string): void {
   joinKubernetesNodes(inventory);
   joinWitnesses(inventory);
   joinVirtualHosts(inventory);
+  joinBackings(inventory);
   addCrushLocations(inventory);
   const omitted = assignHostLocations(inventory);
   noteConflictingNodeZones(inventory);

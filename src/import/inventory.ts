@@ -15,12 +15,14 @@ import type {
   CrushBuckets,
   InventoryApplications,
   InventoryService,
+  InventoryVolume,
   ObservedCall,
   RookCluster,
 } from "./applications.ts";
 import type { KubernetesNode } from "./node.ts";
 import type { NoteDefinition, NoteHeading } from "./notes/definition.ts";
 import type { VerdictEffect } from "./notes/verdict-effects.ts";
+import type { StorageSource } from "./storage-source.ts";
 import type { VmFact } from "./vm-fact.ts";
 
 export const MIB = 2 ** 20;
@@ -47,6 +49,8 @@ export interface Inventory {
   readonly monitorMaps: MonitorMap[];
   /** The Ceph clusters whose daemons run in VMs that are neither hypervisors nor nodes of Rook. */
   cephOnVms?: readonly CephLayout[];
+  /** What provides the disks of each VM and the volumes of each workload, where an export names a provider. */
+  backings?: ReadonlyMap<Vm | InventoryVolume, Backing>;
   /** The error message of each file that was found in a folder, and skipped because it is damaged. */
   readonly damagedFiles: readonly string[];
   readonly leftOut: {
@@ -156,6 +160,36 @@ interface ClusterFacts {
   readonly limits: Map<string, readonly HostExclusion[]>;
 }
 
+/** A machine or a set of pods that can provide storage. */
+export type StorageServer = { readonly name: string } & (
+  | { readonly host: InventoryHost }
+  | { readonly vm: Vm }
+  | { readonly of: InventoryKubernetesCluster; readonly node: KubernetesNode }
+  | { readonly of: InventoryKubernetesCluster; readonly workloads: readonly number[] }
+);
+
+/** Storage that machines or pods of the site provide. */
+export interface ServedStorage {
+  /** The name of the server, or of the driver or address if the server is unknown. */
+  readonly name: string;
+  /** The server or, if `doubt` is set, all candidates, with the likeliest first. */
+  readonly servers: readonly StorageServer[];
+  /** The number of lost servers at which the storage can be lost. */
+  readonly copies: number;
+  /** The condition under which the loss of a candidate does no harm, worded to follow "unless". */
+  readonly doubt?: string;
+}
+
+/** The providers of all volumes of a workload, or of all disks of a VM. */
+export interface Backing {
+  /** The storage that the scenario key `storage` names, if the site serves it. */
+  readonly main?: ServedStorage;
+  /** The served storage that this key cannot express, because it names other storage. */
+  readonly others: readonly ServedStorage[];
+  /** True if some of the data is on an array of unknown location. */
+  readonly isOnArray: boolean;
+}
+
 export interface InventoryDatastore {
   readonly name: string;
   /**
@@ -203,12 +237,12 @@ export interface StorageWitness {
    * runs it as an appliance.
    */
   readonly hosts: readonly InventoryHost[];
+  /** The VM of the exports that the witness is. */
+  readonly appliance?: Vm;
 }
 
-/** Storage other than vSAN that keeps the data of a cluster at two sites. */
+/** A Ceph cluster that keeps the data of a cluster at two sites. */
 export interface StretchedStorage {
-  /** The kind of storage that is stretched. Stretched shared storage is a pair of mirrored arrays. */
-  readonly storage: "shared" | "ceph";
   /** The kind of location that each half of the cluster occupies, such as a site or a room. */
   readonly level: LocationLevel;
   /** The hosts at each of the two sites. */
@@ -418,11 +452,22 @@ export interface Vm {
    * scenario file.
    */
   readonly settings: { [K in (typeof VM_SETTINGS)[number]]?: string };
+  /** The IP addresses and DNS names of the guest. */
+  addresses?: readonly string[];
+  /** The providers of the VM's datastores or claims, if the exports may name a server for one of them. */
+  sources?: readonly StorageSource[];
+  /**
+   * Set if the VM's disk is only assumed to be local. The text is the condition under which it is not, worded
+   * to follow "unless".
+   */
+  localUnless?: string;
+  /** The fewest copies that a Longhorn class states for one of its claims. */
+  longhornCopies?: number;
   /** The VM's availability zone. The VM must stay in it unless `isPinnedToZone` is false. */
   zone?: string;
   node?: NodeRole;
   readonly isVcenter?: boolean;
-  /** True if the estate must name this VM, because it is a host or runs a daemon of Ceph. */
+  /** True if the estate must name this VM, because it is a host, a witness or a server of storage. */
   needsOwnGroup?: boolean;
   /**
    * Whether the platform restricts the VM to `zone`. If the value is absent, the VM is conservatively assumed
@@ -528,6 +573,8 @@ export interface InventoryKubernetesCluster {
    * this cluster's pods.
    */
   readonly hypervisors?: InventoryCluster;
+  /** True if an export that could name the server of a volume is absent. */
+  hasUnresolvedStorage?: boolean;
   ceph?: readonly CephLayout[];
 }
 

@@ -4,6 +4,8 @@ export interface KubernetesNode {
   readonly name: string;
   /** The IDs that may identify the node's VM, from its provider ID and its system UUID. */
   readonly ids: readonly string[];
+  /** The IP addresses and DNS names in the node's status. */
+  readonly addresses: readonly string[];
   readonly labels: Readonly<Record<string, string>>;
   readonly cores?: number;
   readonly memory?: number;
@@ -13,6 +15,10 @@ export interface KubernetesNode {
   /** True if that hypervisor is a node of another Kubernetes cluster. */
   readonly isVmOnNode?: boolean;
   readonly role: "control-plane" | "etcd-member" | "api-server" | "worker";
+  /** The store of the control plane that the node belongs to, if that is not etcd or may not be. */
+  readonly datastore?: "dqlite" | "database" | "etcd or database";
+  /** True if a cloud provider runs the control plane of the node's cluster. */
+  readonly isManaged?: boolean;
   /**
    * The resources that the node offers to pods. If an allocatable amount is missing, the node's capacity is
    * used instead.

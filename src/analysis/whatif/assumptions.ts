@@ -110,10 +110,10 @@ function reconciled(
   const possible = cautious.findings.filter(
     (finding) => mayRestOn(finding, assumption) && !remaining.has(harmKey(finding)),
   );
+  // A harm that remains without the loss of an array has another cause, which only `lenient` names.
   if (possible.length === 0 && assumption.array === undefined) return cautious;
   // The lenient outcome also lacks the indirect harms, such as those to the pods of a stranded VM.
   possible.push(...harmsEasedBy(lenient, cautious).filter((harm) => !possible.includes(harm)));
-  if (possible.length === 0) return cautious;
   const common = new Set(cautious.findings.map(findingKey));
   const conditional = possible.map((harm) => ({
     text: `${harm.text.slice(0, -1)}, unless ${unless}.`,

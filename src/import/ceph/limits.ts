@@ -116,23 +116,26 @@ export function monitorLossLimits(
   });
 }
 
-/** Returns the limit of a Ceph cluster whose OSDs are known, but not its monitors. Three are the fewest. */
+/**
+ * Returns the limits of a Ceph cluster whose OSDs are known, but not its monitors. Three are the fewest, and
+ * they can also run on the `others`, which have no OSDs.
+ */
 export function unlocatedMonitorLimits<Host>(
   { osdHosts, quorums }: CephLayout,
   hostsNamed: HostLookup<Host>,
+  others: readonly Host[] = [],
 ): HostLossLimit<Host>[] {
   if (osdHosts === undefined || quorums.length > 0) return [];
-  return [
-    {
-      check: "ceph-monitors",
-      hosts: hostsNamed(osdHosts.map(({ name }) => name)),
-      spare: 1,
-      outcome: "unknown",
-      subject: "The quorum of Ceph's monitors",
-      messageSuffix:
-        'may be lost, because two hosts can hold most of them. Add the output of "ceph mon dump"',
-    },
-  ];
+  const limit = {
+    check: "ceph-monitors",
+    hosts: hostsNamed(osdHosts.map(({ name }) => name)),
+    spare: 1,
+    outcome: "unknown",
+    subject: "The quorum of Ceph's monitors",
+    messageSuffix: 'may be lost, because two hosts can hold most of them. Add the output of "ceph mon dump"',
+  } as const;
+  const hosts = [...new Set([...limit.hosts, ...others])];
+  return hosts.length === limit.hosts.length ? [limit] : [limit, { ...limit, hosts, step: "failure" }];
 }
 
 /** Returns the reason and the remedy of similar doubts, without the final period. */

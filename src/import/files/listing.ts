@@ -34,16 +34,18 @@ const SCHEMAS = new WeakMap<RawMap, z.ZodType[]>();
 
 /** Combines the `documents` that were parsed from the file's `text` into one list of objects. */
 export function listingOf(file: string, text: string, documents: readonly ParsedDocument[]): ObjectListing {
-  const pages = documents.map((document) => {
-    const page = pageOf(file, document.value);
-    const locate: Locate = (item, inner) => {
-      const index = item === document.value ? [] : [page.items.indexOf(item)];
-      const path = [...(page.key === undefined ? [] : [page.key]), ...index, ...inner];
-      return `${formatFilePosition(file, text, offsetOfPath(text, document, path))} ${sanitizeForDisplay(path.join("."))}`;
-    };
-    for (const item of page.items) LOCATORS.set(item, locate);
-    return page;
-  });
+  const pages = documents.flatMap((document) =>
+    responsesIn(document.value).map(({ value, prefix }) => {
+      const page = pageOf(file, value);
+      const locate: Locate = (item, inner) => {
+        const index = item === value ? [] : [page.items.indexOf(item)];
+        const path = [...prefix, ...(page.key === undefined ? [] : [page.key]), ...index, ...inner];
+        return `${formatFilePosition(file, text, offsetOfPath(text, document, path))} ${sanitizeForDisplay(path.join("."))}`;
+      };
+      for (const item of page.items) LOCATORS.set(item, locate);
+      return page;
+    }),
+  );
   if (pages.length === 1) return { file, items: pages[0].items, envelope: pages[0].envelope, pages };
   // The combined list has no envelope, so each item without a `kind` takes its kind from the envelope of its
   // own document, such as a NodeList.
@@ -62,6 +64,14 @@ export function filterListing(listing: ObjectListing, isWanted: (item: RawMap) =
     items: listing.items.filter(isWanted),
     pages: pages.filter(({ items }) => items.length > 0),
   };
+}
+
+/** Returns the responses in a document, with their paths. `jq -s` writes the pages of an API as an array. */
+function responsesIn(document: unknown): { value: unknown; prefix: number[] }[] {
+  const isPage = (value: unknown): boolean => isMap(value) && listKeyOf(value) !== undefined;
+  return Array.isArray(document) && document.length > 0 && document.every(isPage)
+    ? document.map((value, i) => ({ value, prefix: [i] }))
+    : [{ value: document, prefix: [] }];
 }
 
 function pageOf(file: string, value: unknown): ListingPage {

@@ -14,6 +14,12 @@ const DEPTH_MAX = 200;
  */
 const TOKENS_MAX = 2.5e6;
 
+/** Kubernetes reads manifests as YAML 1.1, which has these further spellings of true and false. */
+const [TRUE, FALSE] = [/^(y|Y|yes|Yes|YES|on|On|ON)$/, /^(n|N|no|No|NO|off|Off|OFF)$/];
+/** Matches the keys of texts, and of maps of texts, where a tool for YAML 1.2 may have dropped the quotes. */
+const TEXT_KEY =
+  /^(name|namespace|key|value|(match)?labels|annotations|(node)?selector|data|parameters)$|.Name$/i;
+
 /** Returns the non-empty documents in `text`. Throws a UsageError with the position of the first error. */
 export function yamlDocuments(file: string, text: string): ParsedDocument[] {
   if (text.length > YAML_MAX)
@@ -89,17 +95,26 @@ class Converter {
     return this.#convert(contents);
   }
 
-  #convert(node: ParsedNode | null): unknown {
+  /** `key` is the key under which `node` is. */
+  #convert(node: ParsedNode | null, key = ""): unknown {
     if (node === null) return null;
     if (isAlias(node)) return this.#resolve(node.source, node.range[0]);
     const before = this.#values++;
     const value = isScalar(node)
       ? node.value
       : isMap(node)
-        ? this.#mapOf(node.items)
+        ? this.#mapOf(node.items, key)
         : node.items.map((item) => (isPair(item) ? this.#mapOf([item as ParsedPair]) : this.#convert(item)));
     if (node.anchor) this.#anchors.set(node.anchor, { value, size: this.#values - before });
     return value;
+  }
+
+  #booleanOf(node: ParsedNode | null, keys: readonly string[]): boolean | undefined {
+    if (this.#manifest === undefined || !isScalar(node) || node.type !== "PLAIN" || node.tag)
+      return undefined;
+    const isTrue = TRUE.test(node.source);
+    if (!isTrue && !FALSE.test(node.source)) return undefined;
+    return keys.some((key) => TEXT_KEY.test(key)) ? undefined : isTrue;
   }
 
   #resolve(anchor: string, offset: number): unknown {
@@ -119,14 +134,16 @@ class Converter {
     return target.value;
   }
 
-  #mapOf(pairs: readonly ParsedPair[]): object {
+  #mapOf(pairs: readonly ParsedPair[], outerKey = ""): object {
     const entries = new Map<string, unknown>();
     const merged: [string, unknown][] = [];
     for (const pair of pairs) {
-      const [key, value] = [this.#convert(pair.key), this.#convert(pair.value)];
+      const key = this.#convert(pair.key);
       // Under YAML 1.1, the library represents the merge key as a symbol.
       const name =
         typeof key === "symbol" ? "<<" : typeof key === "object" ? JSON.stringify(key) : String(key);
+      const converted = this.#convert(pair.value, name);
+      const value = this.#booleanOf(pair.value, [name, outerKey]) ?? converted;
       // Reject a repeated key, except in a Kubernetes object's nested maps: Helm charts often repeat a label,
       // and kubectl takes the last value. The error omits the key, which may be part of a secret.
       if (entries.has(name) && (this.#manifest ?? pairs) === pairs)

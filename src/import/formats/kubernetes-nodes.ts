@@ -20,6 +20,7 @@ import {
   OPTIONAL_NONZERO_QUANTITY,
   optionalList,
 } from "./kubernetes.ts";
+import { nodeRoleFinder } from "./kubernetes-roles.ts";
 
 const text = z.string().optional();
 
@@ -45,7 +46,8 @@ const NODE = z.object({
     .object({
       capacity: RESOURCES.optional(),
       allocatable: RESOURCES.nullish(),
-      nodeInfo: z.object({ systemUUID: text }).optional(),
+      nodeInfo: z.object({ systemUUID: text, kubeletVersion: text }).optional(),
+      addresses: optionalList(z.object({ address: text })),
       conditions: optionalList(z.object({ type: text, status: text })),
     })
     .nullish(),
@@ -270,18 +272,9 @@ function noteFragments(clusters: readonly ListedCluster[], inventory: Inventory)
 
 function nodesOf(nodes: readonly Node[]): ListedNode[] {
   const items = [...new Map(nodes.map((node) => [node.metadata.name, node])).values()];
-  const has = ({ metadata: { labels } }: Node, ...roles: string[]) =>
-    roles.some(
-      (role) =>
-        (labels[`node-role.kubernetes.io/${role}`] ?? "false") !== "false" ||
-        labels["kubernetes.io/role"] === role,
-    );
-  // If no node has the etcd role, etcd runs on the control plane nodes.
-  const hasEtcdRole = items.some((node) => has(node, "etcd"));
+  const roleOf = nodeRoleFinder(items);
   return items.map((node) => {
     const { metadata, spec, status } = node;
-    const serves = has(node, "control-plane", "controlplane", "master");
-    const votes = hasEtcdRole ? has(node, "etcd") : serves;
     return {
       name: metadata.name,
       uid: metadata.uid,
@@ -290,6 +283,7 @@ function nodesOf(nodes: readonly Node[]): ListedNode[] {
       ids: [spec?.providerID?.split("/").at(-1), status?.nodeInfo?.systemUUID].flatMap((id) => id || []),
       isVm: /^(vsphere|openstack|nutanix|proxmox|kubevirt|harvester):/.test(spec?.providerID ?? ""),
       isVmOnNode: /^(kubevirt|harvester):/.test(spec?.providerID ?? ""),
+      addresses: status?.addresses.flatMap(({ address }) => address ?? []) ?? [],
       labels: metadata.labels,
       cores: status?.capacity?.cpu,
       memory: status?.capacity?.memory,
@@ -304,7 +298,7 @@ function nodesOf(nodes: readonly Node[]): ListedNode[] {
       zone:
         metadata.labels["topology.kubernetes.io/zone"] ??
         metadata.labels["failure-domain.beta.kubernetes.io/zone"],
-      role: votes ? (serves ? "control-plane" : "etcd-member") : serves ? "api-server" : "worker",
+      ...roleOf(node),
       raw: RAW.get(node),
       isCordoned: spec?.unschedulable,
       isNotReady: status?.conditions.some((it) => it.type === "Ready" && it.status !== "True"),

@@ -116,6 +116,7 @@ const STATUS = orEmpty(
     phase: text,
     printableStatus: text,
     nodeName: text,
+    interfaces: optionalList(z.object({ ipAddress: text })),
     topologyHints: z.object({ tscFrequency: count }).nullish(),
     conditions: optionalList(z.object({ type: text, status: text, reason: text })),
   }),
@@ -260,7 +261,7 @@ function poolMembers(
       Array.from({ length: spec.replicas }, (_, i) => ({
         metadata: { ...metadata, name: `${metadata.name}-${i}`, uid: undefined },
         spec,
-        status: { conditions: [] },
+        status: { conditions: [], interfaces: [] },
       })),
     );
 }

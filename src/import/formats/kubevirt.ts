@@ -187,6 +187,7 @@ function vmOf(guest: KubevirtGuest, cluster: InventoryCluster): Vm {
     ...(type === undefined
       ? specifiedSize
       : type !== "unknown" && { cpu: type.cpu.guest, memory: type.memory.guest }),
+    addresses: status.interfaces.flatMap(({ ipAddress }) => ipAddress ?? []),
     requests,
     podLabels: guest.podLabels,
     priorityClass: spec.priorityClassName ? { name: spec.priorityClassName } : undefined,

@@ -62,6 +62,7 @@ export const SERVERS = listOf(
     Name: text,
     Status: z.string(),
     "Task State": text,
+    Networks: z.unknown().optional(),
     Host: text,
     "Availability Zone": text,
     // The field is null for a server that is not pinned, and absent before API 2.96.

@@ -83,7 +83,6 @@ export const openstack: ImportFormat = {
       reason: "Addresses, owners and descriptions do not affect placement or recovery.",
       fields: [
         "Host IP",
-        "Networks",
         /^(Project|User) I[Dd]$/,
         "Is Public",
         "Description",
@@ -342,6 +341,8 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
     const vm: Vm = {
       name,
       ids: [id],
+      // The client prints the networks as a map or as a text, depending on its version.
+      addresses: JSON.stringify(server.Networks)?.match(/\b\d+(\.\d+){3}\b/g) ?? [],
       host: runs ? host : undefined,
       zone,
       isPinnedToZone: pinned === undefined ? undefined : Boolean(pinned),

@@ -17,6 +17,9 @@ export interface NodeStorage {
   readonly node?: string;
   readonly status?: string;
   readonly shared?: number | boolean;
+  readonly plugintype?: string;
+  /** The bytes in use. */
+  readonly disk?: number;
 }
 
 /**
@@ -78,8 +81,7 @@ export function restrictNodesByStorage(cluster: InventoryCluster, storages: read
     const users = cluster.vms.filter(({ host }) => nodes.has(host?.name ?? ""));
     if (same.some(({ shared }) => shared))
       cluster.facts.datastores.push({ name, vms: isOnly ? users : undefined });
-    // If any shared storage exists, the import assumes that the guests are on it, so local storage restricts
-    // nothing.
+    // A guest with a local disk is already tied to its node.
     else if (storages.some(({ shared }) => shared)) continue;
     for (const vm of users)
       restrictVmHosts(cluster, vm, {

@@ -27,6 +27,7 @@ import {
   recordGuestMigrationObstacles,
   restrictNodesByStorage,
 } from "./proxmox-checks.ts";
+import { assignGuestStorage, isStoredVolume, STORED_VOLUME, type StoredVolume } from "./proxmox-disks.ts";
 import { haRules, isHaEntry, PROXMOX_FLAG, proxmoxTypePredicate } from "./proxmox-ha.ts";
 
 const text = z.string().optional();
@@ -59,6 +60,7 @@ const STORAGE = z.object({
   plugintype: text,
   content: text,
   shared: PROXMOX_FLAG,
+  disk: number,
 });
 
 const isResource = (item: RawMap) =>
@@ -67,7 +69,8 @@ const isResource = (item: RawMap) =>
 export const proxmox: ImportFormat = {
   title: "Proxmox VE",
   unusedNote: "not-used-proxmox-ve",
-  knowsListing: ({ items }) => items.some((item) => isResource(item) || isHaEntry(item)),
+  knowsListing: ({ items }) =>
+    items.some((item) => isResource(item) || isHaEntry(item) || isStoredVolume(item)),
   irrelevant: [
     {
       reason: "Labels, identifiers and permission pools do not affect placement or recovery.",
@@ -77,6 +80,10 @@ export const proxmox: ImportFormat = {
     {
       reason: "The current disk and network use of a guest does not decide where it can run.",
       fields: ["disk", "maxdisk", "diskread", "diskwrite", "netin", "netout", "uptime"],
+    },
+    {
+      reason: "Only the storage and the guest of a disk decide where the guest can run.",
+      fields: ["format", "size", "used", "ctime", "parent", "notes", "protected", "subtype", "verification"],
     },
   ],
   read({ listings, emptyFiles }, inventory) {
@@ -94,9 +101,22 @@ export const proxmox: ImportFormat = {
       const nearest = nearestInFolderTree(folderOf(listing), clusters);
       if (nearest.length === 1) return nearest[0].cluster;
       throw new UsageError(
-        `${listing.file}: HA rules require the /cluster/resources output of exactly one cluster, but the files contain ${clusters.length}; put each cluster's files in a folder of its own`,
+        `${listing.file}: HA rules and the content of a storage require the /cluster/resources output of exactly one cluster, but the files contain ${clusters.length}; put each cluster's files in a folder of its own`,
       );
     };
+    const contents = new Map(
+      groupByKey(
+        listings.filter(({ items }) => items.some(isStoredVolume)),
+        clusterFor,
+      ),
+    );
+    for (const [i, { cluster }] of clusters.entries())
+      addStorages(
+        inventory,
+        cluster,
+        sources[i],
+        parseMatchingItems(contents.get(cluster) ?? [], isStoredVolume, STORED_VOLUME),
+      );
     const haListings = listings.filter(({ items }) => items.some(isHaEntry));
     for (const [cluster, same] of groupByKey(haListings, clusterFor))
       cluster.rules = haRules(same, cluster, inventory);
@@ -181,10 +201,6 @@ function clusterOf(listings: readonly ObjectListing[], name: string, inventory: 
     "offline-hosts",
     unavailable.map(({ node }) => ({ name: node })),
   );
-  const storages = parseMatchingItems(listings, proxmoxTypePredicate("storage"), STORAGE).filter(
-    ({ content = "images" }) => /images|rootdir/.test(content),
-  );
-  const storage = storageOf(storages, inventory);
   for (const { vmid, type, node } of listings.flatMap(({ items }) => items))
     if (vmid !== undefined && node !== undefined && type !== "qemu" && type !== "lxc")
       cluster.facts.doubts.push({
@@ -209,7 +225,6 @@ function clusterOf(listings: readonly ObjectListing[], name: string, inventory: 
       busy: maxcpu && cpu !== undefined ? cpu * maxcpu : undefined,
       disk: guest.maxdisk,
       settings: {
-        storage,
         // Proxmox restarts only the guests that its HA manager controls. Containers cannot be live-migrated.
         recovery: isManagedByHa(guest) ? undefined : "people",
         eviction: guest.type === "lxc" ? "restart" : undefined,
@@ -227,22 +242,24 @@ function clusterOf(listings: readonly ObjectListing[], name: string, inventory: 
     if (!guest.template) recordGuestMigrationObstacles(cluster, vm, guest);
     if (guest.type === "lxc") addVmRestriction(vm, "vm-state", "restarts", "is a container");
   }
-  restrictNodesByStorage(cluster, storages);
-  recordMissingCheckInputs(cluster, { datastores: storages.length > 0 });
   addNote(inventory, "proxmox-vms-not-running", unsettled);
-  addNote(
-    inventory,
-    "storage-replication",
-    storage === "local" ? cluster.vms.filter(({ settings }) => nodes.length > 1 && !settings.recovery) : [],
-  );
   return cluster;
 }
 
-/** Returns the kind of storage to assume for all guests, because the export does not map disks to storage. */
-function storageOf(storages: readonly z.infer<typeof STORAGE>[], { notes }: Inventory): string | undefined {
-  if (storages.length === 0) return undefined;
-  const shared = storages.filter((storage) => storage.shared);
-  if (shared.length === 0) return "local";
-  addGeneralNote({ notes }, "proxmox-storage");
-  return shared.some(({ plugintype }) => plugintype === "rbd") ? "ceph" : "shared";
+function addStorages(
+  inventory: Inventory,
+  cluster: InventoryCluster,
+  listings: readonly ObjectListing[],
+  volumes: readonly StoredVolume[],
+): void {
+  const storages = parseMatchingItems(listings, proxmoxTypePredicate("storage"), STORAGE).filter(
+    ({ content = "images" }) => /images|rootdir/.test(content),
+  );
+  assignGuestStorage(inventory, cluster, storages, volumes);
+  restrictNodesByStorage(cluster, storages);
+  recordMissingCheckInputs(cluster, { datastores: storages.length > 0 });
+  const replicable = cluster.vms.filter(
+    ({ settings, localUnless }) => settings.storage === "local" && !localUnless && !settings.recovery,
+  );
+  addNote(inventory, "storage-replication", cluster.hosts.length > 1 ? replicable : []);
 }

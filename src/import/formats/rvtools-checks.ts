@@ -1,4 +1,5 @@
 /** Runs the checks of vSphere on the running VMs of an RVTools export. */
+
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { RowReader } from "../files/table.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
@@ -15,7 +16,12 @@ import {
   type SheetRowReader,
   type VmColumn,
 } from "./rvtools-sheets.ts";
-import { datastoreNameInPath, type RvtoolsVm, type VmDetailsReader } from "./rvtools-vms.ts";
+import {
+  datastoreNameInPath,
+  RVTOOLS_LIST_SEPARATOR,
+  type RvtoolsVm,
+  type VmDetailsReader,
+} from "./rvtools-vms.ts";
 
 /** The parts of an RVTools export that the checks of VMs read. */
 export interface RvtoolsCheckContext {
@@ -56,6 +62,9 @@ export function recordVsphereVmRestrictions(checked: RvtoolsCheckContext): void 
     const { row, vm } = running;
     const [disks, adapters] = [disksOf(row), adaptersOf(row)];
     datastores.check(running, disks);
+    vm.addresses = vm.addresses?.concat(
+      adapters.flatMap((adapter) => adapter.text("addresses")?.split(RVTOOLS_LIST_SEPARATOR) ?? []),
+    );
     for (const adapter of adapters) networks.check(running, adapter);
     for (const drive of [...cdsOf(row), ...floppiesOf(row)]) checkDrive(running, drive, datastores);
     restrictHostsByCpuAndEsxiRelease(running, hostRows);

@@ -1,4 +1,5 @@
 /** Checks the state of the hosts of a vSphere cluster, and compares the counts that its sheets report. */
+import { sumBy } from "../../statistics/sum.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
 import { recordMissingCheckInputs } from "../restrictions.ts";
@@ -44,7 +45,10 @@ function checkHost(
   // the mismatch is recorded only as a remark. If they do not reach it, rows were filtered out of the export.
   const reported = Number(row?.text("vmCount"));
   const running = vms.filter(isPoweredOn).length;
-  if (!(running < reported)) return;
+  if (!(running < reported)) {
+    checkVcpus(cluster, host, vms);
+    return;
+  }
   recordMissingCheckInputs(cluster, { inventory: false });
   const isRemark = vms.length >= reported;
   cluster.facts.doubts.push({
@@ -54,6 +58,22 @@ function checkHost(
       : `${host.name} runs ${formatCountWithNoun(reported, "VM")}, but the vInfo sheet lists only ${vms.length} on it.`,
     hosts: [host],
     isRemark,
+  });
+}
+
+/** Stopped VMs count too, because the column "# vCPUs" of some versions includes them. */
+function checkVcpus(
+  cluster: InventoryCluster,
+  host: InventoryHost,
+  vms: readonly SheetRowReader<"vInfo">[],
+): void {
+  const listed = sumBy(vms, (vm) => vm.number("cpu"));
+  if (listed >= (host.vcpus ?? 0)) return;
+  recordMissingCheckInputs(cluster, { inventory: false });
+  cluster.facts.doubts.push({
+    check: "inventory",
+    text: `${host.name} runs ${formatCountWithNoun(host.vcpus ?? 0, "vCPU")}, but the VMs that the vInfo sheet lists on it have only ${listed}.`,
+    hosts: [host],
   });
 }
 

@@ -1,19 +1,71 @@
 /** Restricts the VMs of an RVTools export to the hosts that mount their datastores. */
+
 import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostNameMatcher } from "../../text/host-names.ts";
-import type { InventoryCluster, InventoryDatastore, Vm } from "../inventory.ts";
+import type { Inventory, InventoryCluster, InventoryDatastore, Vm } from "../inventory.ts";
+import { addNote } from "../notes/add.ts";
 import {
   addVmRestriction,
   type HostRequirement,
   recordMissingCheckInputs,
   restrictVmHosts,
 } from "../restrictions.ts";
+import type { StorageSource } from "../storage-source.ts";
 import { isCellSet, isTotalsRow, type SheetRowReader } from "./rvtools-sheets.ts";
-import { datastoreNameInPath, type RvtoolsVm, type VmDetailsReader } from "./rvtools-vms.ts";
+import {
+  configDatastoreNameOf,
+  datastoreKindOf,
+  datastoreNameInPath,
+  type RvtoolsVm,
+  type VmDetailsReader,
+} from "./rvtools-vms.ts";
 
 type DatastoreRow = SheetRowReader<"vDatastore">;
+
+const MODELED: StorageSource = { kind: "modeled" };
+const ARRAY: StorageSource = { kind: "array" };
+
+/** The column "Address" of an NFS datastore has the addresses of its server, and then its path. */
+function sourcesOf(datastore: DatastoreRow): StorageSource[] {
+  if (datastoreKindOf(datastore) !== "shared") return [MODELED];
+  if (!/nfs|^nas$/i.test(datastore.text("type") ?? "")) return [ARRAY];
+  const words =
+    datastore
+      .text("address")
+      ?.replace(/:?\/.*/s, "")
+      .split(/[\s,;]+/)
+      .filter(Boolean) ?? [];
+  if (words.length === 0) return [{ kind: "array", isAssumed: true }];
+  return words.map((address) => ({ kind: "server", address: address.toLowerCase() }));
+}
+
+/**
+ * Takes a datastore that the vDatastore sheet omits to be local, unless VMs on several hosts use it. Without
+ * that sheet, the check of datastores is not made.
+ */
+export function assumeUnlistedDatastoresAreLocal(
+  inventory: Inventory,
+  vms: readonly RvtoolsVm[],
+  details: VmDetailsReader,
+): void {
+  const unlisted = groupByKey(
+    vms.filter(({ row }) => configDatastoreNameOf(row) && details.storageKinds(row).length === 0),
+    ({ row }) => configDatastoreNameOf(row),
+  );
+  for (const [name, users] of unlisted) {
+    const hosts = new Set(users.map(({ vm }) => vm.host));
+    // ESXi gives the local datastore of every standalone host the same name.
+    const isLocal = details.hasDatastores && (hosts.size === 1 || /^datastore1\b/i.test(name));
+    addNote(inventory, isLocal ? "assumed-local-datastores" : "missing-datastores", [{ name }]);
+    for (const { vm } of isLocal ? users : []) {
+      vm.settings.storage = "local";
+      vm.localUnless = `its datastore ${name} is shared. Export the complete vDatastore sheet`;
+    }
+  }
+}
 
 export class DatastoreChecks {
   readonly #details: VmDetailsReader;
@@ -28,6 +80,7 @@ export class DatastoreChecks {
   check(running: RvtoolsVm, disks: readonly SheetRowReader<"vDisk">[]): void {
     const { row, vm, cluster } = running;
     const home = datastoreNameInPath(row.text("path"));
+    const sources: StorageSource[] = [];
     for (const name of new Set([home, ...disks.map((disk) => datastoreNameInPath(disk.text("path")))])) {
       const check = name === home ? "datastores" : "disks";
       if (name === "") {
@@ -35,6 +88,7 @@ export class DatastoreChecks {
         continue;
       }
       const rows = this.#details.datastoreRows(row, name);
+      sources.push(...rows.flatMap(sourcesOf));
       const isLocal = rows.length === 1 && rows[0].number("hosts") === 1;
       this.#datastoreIn(cluster, name, isLocal ? vm.host?.name : undefined).vms?.push(vm);
       if (rows.length === 1 && rows[0].text("accessible") && !isCellSet(rows[0].text("accessible")))
@@ -44,6 +98,7 @@ export class DatastoreChecks {
       const test = this.mountTest(running, name, check);
       if (test !== undefined) restrictVmHosts(cluster, vm, test);
     }
+    if (sources.some((source) => source !== ARRAY && source !== MODELED)) vm.sources = sources;
     if (disks.some((disk) => isCellSet(disk.text("raw"))))
       addVmRestriction(
         vm,

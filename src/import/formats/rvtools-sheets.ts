@@ -71,6 +71,7 @@ export const RVTOOLS_SHEETS = {
       template: ["Template"],
       placeholder: ["SRM Placeholder"],
       dnsName: ["DNS Name", "vInfoGuestHostName"],
+      address: ["Primary IP Address"],
       cpu: ["CPUs"],
       memory: ["Memory", "Memory MiB", "Memory MB"],
       disk: ["In Use MiB", "In Use MB", "In Use"],
@@ -176,6 +177,7 @@ export const RVTOOLS_SHEETS = {
       type: ["Type"],
       hosts: ["# Hosts", "vDatastoreNumberofHosts"],
       hostNames: ["Hosts"],
+      address: ["Address"],
       accessible: ["Accessible"],
       capacity: ["Capacity MiB", "Capacity MB", "Capacity"],
       used: ["In Use MiB", "In Use MB", "In Use"],
@@ -210,7 +212,13 @@ export const RVTOOLS_SHEETS = {
   vFloppy: detailSheet("vFloppy", DRIVE_COLUMNS, ["name", "backing", "startsConnected"]),
   vNetwork: detailSheet(
     "vNetwork",
-    { ...VM_IDENTITY, network: ["Network", "vNetworkName"], switch: ["Switch"], connected: ["Connected"] },
+    {
+      ...VM_IDENTITY,
+      network: ["Network", "vNetworkName"],
+      switch: ["Switch"],
+      connected: ["Connected"],
+      addresses: ["IPv4 Address", "IP Address"],
+    },
     ["name", "network", "connected"],
   ),
   vPort: detailSheet(

@@ -7,6 +7,7 @@ import { groupByKey } from "../../text/format/grouped.ts";
 import type { Inventory, InventoryCluster } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { IgnorableInput } from "./format.ts";
+import { assumeUnlistedDatastoresAreLocal } from "./rvtools-datastores.ts";
 import { isCellSet, isEmptyOrOneOf, type SheetRowReader } from "./rvtools-sheets.ts";
 import { configDatastoreNameOf, type RvtoolsVm, type VmDetailsReader } from "./rvtools-vms.ts";
 
@@ -91,14 +92,7 @@ export function noteUnmodeledVsphereSettings(
     "ambiguous-datastores",
     vmsWhere((row) => details.storageKinds(row).length > 1),
   );
-  const unknown = vms.filter(
-    ({ row }) => configDatastoreNameOf(row) && details.storageKinds(row).length === 0,
-  );
-  addNote(
-    inventory,
-    "missing-datastores",
-    groupByKey(unknown, ({ row }) => configDatastoreNameOf(row)).map(([name]) => ({ name })),
-  );
+  assumeUnlistedDatastoresAreLocal(inventory, vms, details);
   const merged = groupByKey(vms, ({ cluster }) => cluster).filter(([, own]) =>
     ["shared", "vsan"].some(
       (kind) =>
@@ -146,9 +140,9 @@ export const IGNORABLE_RVTOOLS_INPUT: readonly IgnorableInput[] = [
       SIOC *, Driver, Duplex, PCI, WakeOn`),
   },
   {
-    reason: "Addresses are not modeled, and the sheets vNetwork and vNIC give the networks.",
-    columns: headings(`Primary IP Address, Network #*, # NICs, # HBAs, DNS *, DHCP, Domain, Domain List,
-      Address, MAC, Uplink port`),
+    reason: "These addresses locate no storage, and the sheets vNetwork and vNIC give the networks.",
+    columns: headings(`Network #*, # NICs, # HBAs, DNS *, DHCP, Domain, Domain List,
+      MAC, Uplink port`),
   },
   {
     reason:

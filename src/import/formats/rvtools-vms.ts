@@ -61,6 +61,7 @@ export class VmDetailsReader {
       name,
       ids: [row.text("id"), row.text("biosUuid"), row.text("uuid")].filter((id) => id !== undefined),
       host,
+      addresses: [row.text("address"), row.text("dnsName")].filter((address) => address !== undefined),
       folder: row.text("folder"),
       tags: [
         ...new Set([row, this.cpu(row), this.memory(row)].flatMap((each) => (each ? tagsOf(each) : []))),
@@ -90,7 +91,12 @@ export class VmDetailsReader {
     const name = configDatastoreNameOf(row);
     const datastores = this.datastoreRows(row);
     if (datastores.length === 0) return /vsan/i.test(name) ? ["vsan"] : [];
-    return [...new Set(datastores.map(kindOf))].sort();
+    return [...new Set(datastores.map(datastoreKindOf))].sort();
+  }
+
+  /** True if the export lists any datastore. */
+  get hasDatastores(): boolean {
+    return this.#datastores.size > 0;
   }
 
   /** Returns the total used space of the datastore that holds the VM, in MiB. */
@@ -102,7 +108,8 @@ export class VmDetailsReader {
     const [name, rows] = [configDatastoreNameOf(row), this.datastoreRows(row)];
     if (name === "") return undefined;
     if (rows.length !== 1) return { name, mountedBy: [] };
-    const capacity = kindOf(rows[0]) === "vsan" ? mebibytesToBytes(rows[0].number("capacity")) : undefined;
+    const capacity =
+      datastoreKindOf(rows[0]) === "vsan" ? mebibytesToBytes(rows[0].number("capacity")) : undefined;
     return { name, mountedBy: this.hostsOf(rows[0]), capacity };
   }
 
@@ -183,7 +190,7 @@ function isKnownHeading(heading: string): boolean {
   return KNOWN_HEADINGS.has(normalizeHeading(heading));
 }
 
-function kindOf(datastore: SheetRowReader<"vDatastore">): string {
+export function datastoreKindOf(datastore: SheetRowReader<"vDatastore">): string {
   const type = datastore.text("type");
   if (/vsan/i.test(type ?? datastore.text("name") ?? "")) return "vsan";
   return datastore.number("hosts") === 1 && !/nfs/i.test(type ?? "") ? "local" : "shared";

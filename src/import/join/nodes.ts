@@ -6,6 +6,7 @@
 import { groupByKey } from "../../text/format/grouped.ts";
 import { locationOfNode } from "../ceph/crush.ts";
 import { isListedCluster, noteUnavailableNodes } from "../formats/kubernetes-nodes.ts";
+import { DQLITE_VOTERS } from "../formats/kubernetes-roles.ts";
 import {
   addCluster,
   type Inventory,
@@ -63,6 +64,7 @@ export function joinKubernetesNodes(inventory: Inventory): void {
     const unplaced = unmatched.filter((node) => node.isVm || areAllUnmatched || ambiguous.includes(node));
     if (inventory.workloads.has(kubernetes)) noteUnplacedNodes(inventory, unplaced, hypervisors);
     noteSchedulingState(kubernetes, inventory);
+    noteDatastore(kubernetes, inventory);
     if (unmatched.length > 0) addMachines(inventory, kubernetes, unmatched);
   }
   addVmsOnLabeledHypervisors(inventory, labeled);
@@ -93,6 +95,15 @@ export function noteConflictingNodeZones(inventory: Inventory): void {
   const zoned = inventory.clusters.flatMap(({ vms }) => vms).filter(({ node, zone }) => node && zone);
   const hosts = new Set(zoned.flatMap(({ host }) => (host && host.place.zone === undefined ? host : [])));
   addNote(inventory, "conflicting-node-zones", [...hosts]);
+}
+
+function noteDatastore({ nodes }: InventoryKubernetesCluster, inventory: Inventory): void {
+  const servers = nodes.filter(({ datastore }) => datastore !== undefined);
+  const [{ datastore } = {}] = servers;
+  if (datastore === "database") addNote(inventory, "external-datastore", servers);
+  else if (datastore === "etcd or database") addNote(inventory, "assumed-embedded-etcd", servers);
+  else if (servers.length > 1 && servers.length !== DQLITE_VOTERS)
+    addNote(inventory, "assumed-dqlite-voters", servers);
 }
 
 function noteSchedulingState(kubernetes: InventoryKubernetesCluster, inventory: Inventory): void {

@@ -1,5 +1,5 @@
 /**
- * Finds the clusters whose shared datastores or Ceph pools span two sites. It runs after the hosts have their
+ * Finds the clusters whose Ceph pools span two sites, or whose arrays may. It runs after the hosts have their
  * locations. Stretched vSAN is found earlier, in witnesses.ts, because its fault domains define locations.
  */
 
@@ -19,7 +19,7 @@ import { platformDefaultsOf } from "../platform-defaults.ts";
 export function joinStretchedStorage(inventory: Inventory): void {
   for (const mode of inventory.stretchModes) joinStretchMode(inventory, mode);
   for (const cluster of inventory.clusters)
-    if (cluster.platform === "vsphere") joinMetroArrays(inventory, cluster);
+    if (cluster.platform === "vsphere") noteMetroArrays(inventory, cluster);
 }
 
 /** Returns the hosts of each location at `level`, if all of `hosts` are in exactly two such locations. */
@@ -30,10 +30,10 @@ function halvesOf(hosts: readonly InventoryHost[], level: LocationLevel): Invent
 }
 
 /**
- * Assumes mirrored arrays if most of a cluster's VMs on shared storage use datastores that hosts of both its
- * sites mount. No vSphere export shows the mirroring itself.
+ * Notes a cluster whose arrays may be mirrored between two sites. No vSphere export shows the mirroring, and
+ * one array can have hosts at both sites, so the estate has no mirror.
  */
-function joinMetroArrays(inventory: Inventory, cluster: InventoryCluster): void {
+function noteMetroArrays(inventory: Inventory, cluster: InventoryCluster): void {
   const shared = cluster.vms.filter(({ settings }) => (settings.storage ?? "shared") === "shared");
   if (shared.length === 0) return;
   const halves = halvesOf(cluster.hosts, "site");
@@ -51,18 +51,9 @@ function joinMetroArrays(inventory: Inventory, cluster: InventoryCluster): void 
     const spans = halves.every((half) => half.some((host) => mounts.has(host.name)));
     return name !== undefined && spans ? vms : [];
   });
-  if (2 * spanning.length <= shared.length) {
-    addNote(inventory, "unmirrored-site-storage", [cluster]);
-    return;
-  }
-  const witness = cluster.witness ?? { name: `${cluster.name}-witness`, hosts: [] };
-  cluster.stretched = { storage: "shared", level: "site", halves, witness };
-  const mirrored = new Set(spanning);
-  addNote(
-    inventory,
-    "assumed-mirrored-disks",
-    shared.filter((vm) => !mirrored.has(vm)),
-  );
+  addNote(inventory, 2 * spanning.length > shared.length ? "mirrored-arrays" : "unmirrored-site-storage", [
+    cluster,
+  ]);
 }
 
 /**
@@ -121,7 +112,7 @@ function joinStretchMode(inventory: Inventory, mode: CephStretchMode): void {
   // The tiebreaker must be outside both data sites, so it gets a site of its own if no export gives one.
   if (host !== undefined) host.place = { ...host.place, [level]: host.place[level] ?? `${host.name}-site` };
   const witness = host ?? { name: mode.tiebreaker || mode.arbiterSite || "tiebreaker", hosts: [] };
-  cluster.stretched = { storage: "ceph", level, halves, witness };
+  cluster.stretched = { level, halves, witness };
   for (const { settings } of cluster.vms) settings.storage ??= "ceph";
   addNote(
     inventory,

@@ -30,7 +30,7 @@ export function usesVsan({ vms }: InventoryCluster): boolean {
 export function joinWitnesses(inventory: Inventory): void {
   const vsphere = inventory.clusters.filter(({ platform }) => platform === "vsphere");
   for (const cluster of vsphere) assumeVsan(inventory, cluster);
-  const hostOfAppliance = applianceFinder(vsphere.flatMap(({ vms }) => vms));
+  let findAppliance: ReturnType<typeof applianceFinder> | undefined;
   for (const [, clusters] of groupByKey(vsphere, vcenterKey)) {
     const { named, likely, idle } = candidatesIn(clusters);
     const known = new Set([...named, ...likely]);
@@ -43,8 +43,13 @@ export function joinWitnesses(inventory: Inventory): void {
     // more idle hosts than clusters that need a witness.
     const found = named.length >= needy.length ? named : [...known];
     const hosts = byName(found.length === 0 && idle.length <= needy.length ? idle : found);
-    const witnesses = hosts.map((host) => ({ name: host.name, hosts: [host, ...hostOfAppliance(host)] }));
+    const witnesses = hosts.map((host) => {
+      findAppliance ??= applianceFinder(vsphere.flatMap(({ vms }) => vms));
+      const appliance = findAppliance(host);
+      return { name: host.name, hosts: appliance?.host ? [host, appliance.host] : [host], appliance };
+    });
     assignWitnesses(inventory, needy, witnesses);
+    for (const { witness } of needy) if (witness?.appliance) witness.appliance.needsOwnGroup = true;
     const assigned = needy.flatMap(({ witness }) => witness?.hosts.slice(0, 1) ?? []);
     const members = needy.flatMap((cluster) => cluster.hosts.filter((host) => known.has(host)));
     removeWitnessHosts(inventory, clusters, [...new Set([...named, ...assigned, ...members])]);
@@ -106,25 +111,26 @@ function candidatesIn(
   return { named, likely, idle };
 }
 
-/** Returns a function that finds the host that runs a witness appliance, which is a VM of the same name. */
-function applianceFinder(vms: readonly Vm[]): (witness: InventoryHost) => InventoryHost[] {
-  const named = new Map(groupByKey(vms, ({ name }) => name));
+/** Returns a function that finds a witness's appliance, which is a VM with its name or address. */
+function applianceFinder(vms: readonly Vm[]): (witness: InventoryHost) => Vm | undefined {
+  const names = vms.flatMap((vm) => [vm.name, ...(vm.addresses ?? [])].map((name) => ({ name, vm })));
+  const named = new Map(groupByKey(names, ({ name }) => name));
   const spellings = hostNameMatcher(named.keys());
   return ({ name }) => {
-    const matches = spellings(name).flatMap((spelling) => named.get(spelling) ?? []);
-    return matches.length === 1 && matches[0].host ? [matches[0].host] : [];
+    const matches = spellings(name).flatMap((spelling) => named.get(spelling)?.map(({ vm }) => vm) ?? []);
+    return new Set(matches).size === 1 ? matches[0] : undefined;
   };
 }
 
-/** Removes the witness hosts, and the standalone hosts that run nothing but witness appliances. */
+/** Removes the witness hosts, and the standalone hosts that run only appliances of no known cluster. */
 function removeWitnessHosts(
   inventory: Inventory,
   clusters: readonly InventoryCluster[],
   witnesses: readonly InventoryHost[],
 ): void {
   const spellings = hostNameMatcher(witnesses.map(({ name }) => name));
-  const isAppliance = ({ name, node }: Vm) =>
-    !node && (spellings(name).length > 0 || WITNESS_NAME.test(name));
+  const isAppliance = ({ name, node, needsOwnGroup }: Vm) =>
+    !node && !needsOwnGroup && (spellings(name).length > 0 || WITNESS_NAME.test(name));
   const carriers = clusters.filter(
     ({ isStandalone, vms }) => isStandalone && vms.length > 0 && vms.every(isAppliance),
   );

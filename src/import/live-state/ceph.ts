@@ -31,7 +31,7 @@ export function addCephLimits(
     for (const layout of source.ceph ?? []) {
       limits.push(...monitorLossLimits(layout, { ...indexes, all: [...hosts.values()] }));
       // The sites of a stretched cluster decide whether its data is available, and the estate models them.
-      if (source.stretched === undefined) limits.push(...dataLimitsOf(layout, hosts));
+      if (source.stretched === undefined) limits.push(...dataLimitsOf(layout, hosts, [...hosts.values()]));
     }
   for (const layout of onVms)
     limits.push(
@@ -59,7 +59,11 @@ export function addCephLimits(
 }
 
 /** Returns the limits on the machines with OSDs. Their `hosts` are the values of `indexes`. */
-function dataLimitsOf(layout: CephLayout, indexes: ReadonlyMap<{ name: string }, number>): HostLossLimit[] {
+function dataLimitsOf(
+  layout: CephLayout,
+  indexes: ReadonlyMap<{ name: string }, number>,
+  monitorHosts?: readonly number[],
+): HostLossLimit[] {
   if (layout.osdHosts === undefined) return [];
   const byName = new Map(groupByKey([...indexes], ([{ name }]) => name));
   const named = (names: readonly string[]): number[] =>
@@ -69,6 +73,6 @@ function dataLimitsOf(layout: CephLayout, indexes: ReadonlyMap<{ name: string },
     stops,
     mayStop,
     ...unlistedOsdHostLimits(layout, [...byName.keys()], named),
-    ...unlocatedMonitorLimits(layout, named),
+    ...unlocatedMonitorLimits(layout, named, monitorHosts),
   ];
 }

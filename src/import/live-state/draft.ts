@@ -27,7 +27,7 @@ import type { PodStartDependency } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import type { AffinityGroup, PlacementRule } from "../../model/rules.ts";
-import type { Service, ServiceRequirement } from "../../model/services.ts";
+import type { ComponentRef, Service, ServiceRequirement } from "../../model/services.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import type { NoteObjectType } from "../notes/definition.ts";
@@ -111,6 +111,14 @@ export class LiveSiteDraft implements LiveSite {
     const host = this.#hostByName.get(`${cluster}/${name}`);
     if (host === undefined) throw new Error(`the estate has no host ${cluster}/${name}`);
     return host;
+  }
+
+  /** Returns the host or the VM that the estate calls `reference`. */
+  componentNamed(reference: string): ComponentRef {
+    const host = this.#hostByName.get(reference);
+    if (host !== undefined) return { kind: "host", index: host };
+    const [index] = this.model.clusters.flatMap(({ name }) => this.membersOf(name, reference));
+    return { kind: "instance", index };
   }
 
   membersOf(cluster: string, group: string): readonly number[] {

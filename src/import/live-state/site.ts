@@ -9,6 +9,7 @@ import { missingExternalCephInputs } from "../ceph/external.ts";
 import type { LiveApplications } from "../formats/workloads/convert.ts";
 import { compileEstate, readInventory } from "../import.ts";
 import { type EstateLayout, writeEstate } from "../write/estate.ts";
+import { addArrayReadings } from "./arrays.ts";
 import { addCephLimits } from "./ceph.ts";
 import { type ClusterDraft, LiveSiteDraft } from "./draft.ts";
 import { addNoteEffects } from "./gaps.ts";
@@ -48,6 +49,7 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
   for (const cluster of withPods) {
     const applications = inventory.workloads.get(cluster.source) as LiveApplications;
     const missingInputs = missingExternalCephInputs(inventory, cluster.workloads);
+    if (cluster.source.hasUnresolvedStorage) missingInputs.push("disks");
     const live = addKubernetesLiveState(draft, cluster, applications, missingInputs);
     const sameMachines = hypervisors.find(({ source }) => source === cluster.source.hypervisors);
     if (sameMachines === undefined) continue;
@@ -58,6 +60,7 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
   for (const { node } of inventory.clusters.flatMap(({ vms }) => vms))
     if (node && !inventory.workloads.has(node.of)) draft.nodesWithoutPods.push(node.object.name);
   for (const api of apis) draft.addService(api, api);
+  addArrayReadings(draft, layout);
   dropCallsToDownServices(draft);
   addFailureDomainTargets(draft, layout, inventory);
   addDatastoreTargets(draft, hypervisors);

@@ -1,5 +1,6 @@
 /** Puts the VMs of one cluster on their hosts, and records what restricts their migration and restart. */
-import type { SiteInstance } from "../../analysis/whatif/site.ts";
+import { isUnsafeFinding } from "../../analysis/whatif/answer.ts";
+import type { LiveSite, SiteInstance } from "../../analysis/whatif/site.ts";
 import { refusalForState } from "../../catalog/checks/refusal.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
@@ -64,6 +65,14 @@ function addVm(draft: LiveSiteDraft, { source, hosts }: ClusterDraft, vm: Vm, in
         instances: [instance],
         step: DOUBTED_STEPS.get(effect),
       });
+  if (vm.localUnless !== undefined && groups[group].storage === "local")
+    draft.assumptions.push({
+      check: "datastores",
+      unless: vm.localUnless,
+      hasRemedy: true,
+      mayCause: isUnsafeFinding,
+      lift: (site) => withSharedDisk(site, instance, blocks ?? findVmRestriction(vm, "immovable")),
+    });
   const host = vm.host && hosts.get(vm.host);
   if (host !== undefined) draft.place(instance, host);
   else
@@ -71,6 +80,22 @@ function addVm(draft: LiveSiteDraft, { source, hosts }: ClusterDraft, vm: Vm, in
       text: `The exports do not give the host of the VM ${name}.`,
       hosts: [...hosts.values()],
     });
+}
+
+/** Moves the disk of a VM to storage that never fails. `immovable` is what still keeps it from migrating. */
+function withSharedDisk(site: LiveSite, instance: number, immovable: SiteInstance["immovable"]): LiveSite {
+  const { group } = site.model.instances[instance];
+  const groups = site.model.groups.with(group, {
+    ...site.model.groups[group],
+    storage: "shared",
+    restartsElsewhere: true,
+    migratable: immovable === undefined,
+  });
+  const instances = site.instances.with(instance, {
+    ...(site.instances[instance] as SiteInstance),
+    immovable,
+  });
+  return { ...site, instances, model: { ...site.model, groups } };
 }
 
 function obstacleInEstate({ migratable, storage }: InstanceGroup): SiteInstance["immovable"] {

@@ -318,6 +318,18 @@ export const CALL_NOTES = {
     isRemedyUnprinted: true,
     key: "needs",
   },
+  "assumed-shards": {
+    gapName: "unknown-replication",
+    variant: 1,
+    kind: "check",
+    objects: "service",
+    noun: "stateful service",
+    affects: ["estimate"],
+    verdict: "both readings",
+    text: (subject) => `Assumed that each replica of ${subject} holds a shard, so all are needed.`,
+    remedy: 'If fewer suffice, add a disruption budget or set "needs".',
+    key: "needs",
+  },
   "unknown-replication": {
     kind: "check",
     objects: "service",

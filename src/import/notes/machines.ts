@@ -110,15 +110,6 @@ export const MACHINE_NOTES = {
     remedy: 'Set "disk".',
     groupKeys: ["disk"],
   },
-  "merged-vm-settings": {
-    kind: "rounded",
-    objects: "VM",
-    affects: ["estimate", "sizing"],
-    verdict: "exact",
-    text: (subject) =>
-      `Changed the storage, priority or HA settings of ${subject} to match the other VMs with the same rule or role.`,
-    remedy: null,
-  },
   "relaxed-limits": {
     kind: "check",
     objects: "cluster",

@@ -167,4 +167,31 @@ export const NODE_NOTES = {
     text: (subject) => `Changed the allocatable CPU or memory of ${subject} to the mean of a group.`,
     remedy: null,
   },
+  "external-datastore": {
+    kind: "assumed",
+    objects: "node",
+    affects: ["estimate"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
+    text: (subject) =>
+      `The API servers on ${subject} use an external database, whose location and failures are not modeled.`,
+    remedy: 'Add the database to "needs" of the API.',
+    isRemedyUnprinted: true,
+  },
+  "assumed-embedded-etcd": {
+    kind: "check",
+    objects: "node",
+    affects: ["estimate"],
+    verdict: "both readings",
+    text: (subject) => `Assumed that K3s runs etcd on ${subject}, although none has the etcd role.`,
+    remedy: 'If it uses an external database, replace "quorum" of the API by "needs".',
+  },
+  "assumed-dqlite-voters": {
+    kind: "assumed",
+    objects: "node",
+    affects: ["estimate"],
+    verdict: "both readings",
+    text: (subject) =>
+      `The exports do not say which of ${subject} vote in dqlite, so up to three of the first are assumed.`,
+    remedy: 'Set "quorum" of the API to the nodes that "microk8s status" lists.',
+  },
 } satisfies NoteDefinitions;

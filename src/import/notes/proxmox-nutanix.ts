@@ -119,9 +119,18 @@ export const PROXMOX_NUTANIX_NOTES = {
     affects: ["estimate"],
     verdict: "cautious",
     text: (subject) =>
-      `The cluster of ${subject} has only local storage, and storage replication is not imported.`,
+      `The disks of ${subject} are on local storage, and storage replication is not imported.`,
     remedy: 'Set "storage" if it is in use.',
     key: "clusters.*.storage",
+  },
+  "assumed-local-guests": {
+    kind: "check",
+    objects: "guest",
+    affects: ["estimate", "sizing"],
+    verdict: "both readings",
+    text: (subject) => `A local storage holds data on the node of ${subject}, so local disks are assumed.`,
+    remedy: 'Add the output of "pvesh get /nodes/NODE/storage/STORAGE/content" for each local storage.',
+    groupKeys: ["storage"],
   },
   "proxmox-storage": {
     kind: "assumed",
@@ -129,7 +138,7 @@ export const PROXMOX_NUTANIX_NOTES = {
     affects: ["estimate", "sizing"],
     verdict: "both readings",
     text: () =>
-      "Proxmox guests keep their disks on shared storage. Ceph, if present, runs on the cluster's nodes.",
+      "Proxmox guests without a local disk are on Ceph if it is in use, and Ceph runs on the cluster's nodes.",
     remedy: null,
     key: "clusters.*.storage",
   },

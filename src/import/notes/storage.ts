@@ -2,16 +2,54 @@
 import type { NoteDefinitions } from "./definition.ts";
 
 export const STORAGE_NOTES = {
-  "assumed-mirrored-disks": {
-    gapName: "modeled-disks-mirrored-although",
+  "unlocated-storage": {
     kind: "check",
-    objects: "VM",
+    objects: "other",
+    noun: "storage provider",
     affects: ["estimate", "sizing"],
     verdict: "both readings",
-    isListedLate: true,
     text: (subject) =>
-      `Modeled the disks of ${subject} as mirrored, although their datastores may be at only one site.`,
+      `The exports do not say which machines hold the data of ${subject}, so the first candidates are assumed.`,
+    remedy: 'Set "backedBy" on its array to the real machines, or set "storage" if it is outside them.',
+  },
+  "outside-storage": {
+    kind: "assumed",
+    objects: "other",
+    noun: "storage server",
+    affects: [],
+    verdict: { premise: "addresses" },
+    text: (subject) => `No exported machine or Service matches ${subject}, so an array is assumed.`,
     remedy: null,
+  },
+  "self-served-storage": {
+    kind: "check",
+    objects: "other",
+    noun: "storage server",
+    affects: ["estimate"],
+    verdict: { touches: "objects", step: "failure", isWaivable: true },
+    text: (subject) => `The exports put ${subject} on storage that it provides, which is not modeled.`,
+    remedy: 'Check its "storage".',
+  },
+  "further-served-disks": {
+    kind: "check",
+    objects: "other",
+    noun: "VM",
+    affects: ["estimate"],
+    verdict: { touches: "objects", step: "failure", isWaivable: true },
+    text: (subject) =>
+      `A further disk of ${subject} is on storage that the site serves itself, which is not modeled.`,
+    remedy: 'Add that array to "needs" of the services.',
+  },
+  "further-array-volumes": {
+    kind: "assumed",
+    objects: "other",
+    noun: "client",
+    affects: ["estimate"],
+    verdict: { touches: "locations", step: "failure", isWaivable: true },
+    text: (subject) =>
+      `A further volume of ${subject} is on an array of unknown location, which is not modeled.`,
+    remedy: 'Add that array to "needs" of the services.',
+    isRemedyUnprinted: true,
   },
   "vms-on-ceph-tiebreaker": {
     gapName: "ceph-tiebreaker-model-host",
@@ -123,9 +161,8 @@ export const STORAGE_NOTES = {
     affects: ["estimate", "sizing"],
     verdict: "both readings",
     text: (subject) =>
-      `Hosts at both sites of ${subject} mount the same datastores. The exports do not describe the arrays, so a mirrored pair is assumed, and every host reaches both arrays.`,
-    remedy:
-      'For one array, set "storage" to its name. If they have a witness that the exports lack, add its site, and set "witness".',
+      `Hosts at both sites of ${subject} mount the same datastores. The exports do not describe the arrays, so one array at the first site is assumed.`,
+    remedy: 'If the arrays are mirrored, declare them and their witness, and set "storage" to "mirrored".',
     key: "storage",
   },
   "unknown-preferred-site": {

@@ -14,11 +14,13 @@ export const PREMISES = {
   supplies: "the other hosts keep their power and network",
   omitted: "what the exports omit keeps working",
   witnesses: "each witness is where the import assumes",
+  voters: "the unlisted control plane has at least three voters",
   mirroring: "vSAN mirrors every VM",
   unused: "the settings that the import does not use have no effect",
   joins: "names and folders join the exports correctly",
   replicas: "one stateless replica carries the load",
   calls: "no service has a hidden call",
+  addresses: "storage at an unmatched address is outside the site's machines",
 } as const;
 
 /**

@@ -171,6 +171,16 @@ export const WORKLOAD_NOTES = {
     remedy: 'Add the output of "kubectl get pvc -A -o json".',
     key: "storage",
   },
+  "sealed-vaults": {
+    kind: "check",
+    objects: "workload",
+    affects: ["estimate"],
+    verdict: { touches: "objects", isWaivable: true },
+    text: (subject) =>
+      `The exports show no automatic unsealing for ${subject}, so each new pod waits for a person.`,
+    remedy: 'If it unseals itself, add its ConfigMap or set "start".',
+    key: "start",
+  },
   "volume-storage": {
     kind: "assumed",
     objects: "workload",
@@ -224,7 +234,7 @@ export const WORKLOAD_NOTES = {
     affects: ["estimate", "sizing"],
     verdict: "both readings",
     text: (subject, { copies, isLocated }: { copies: number; isLocated: boolean }) =>
-      `The ceph volumes of ${subject} all get ${formatCountWithNoun(copies, "copy", "copies")}${isLocated ? "" : ", and every node holds data"}.`,
+      `The ceph volumes of ${subject} get ${formatCountWithNoun(copies, "copy", "copies")}${isLocated ? "" : ", and every node holds data"}.`,
     remedy: null,
     key: "storage",
   },
@@ -310,7 +320,7 @@ export const WORKLOAD_NOTES = {
     kind: "assumed",
     objects: "none",
     affects: ["estimate"],
-    verdict: "both readings",
+    verdict: { premise: "voters" },
     text: () => "Without control plane nodes, the Kubernetes API never fails.",
     remedy: 'Export all nodes, or set "management".',
     isRemedyUnprinted: true,

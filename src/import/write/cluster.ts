@@ -10,6 +10,7 @@ import { type HostGroup, hostGroups, stoppedSettingOf } from "./hosts.ts";
 import { instanceGroups, type WrittenInstanceGroup } from "./instances.ts";
 import { overcommitSettingsOf, platformSettingOf } from "./limits.ts";
 import { yamlEntryLines } from "./lines.ts";
+import { rulesAcrossGroups } from "./placement.ts";
 import { type ClusterDiskStorage, clusterDiskStorageOf } from "./storage.ts";
 import { noteMissingQuorumDevice } from "./stretched.ts";
 import { noteUnsimulatedVmRestrictions } from "./unsimulated.ts";
@@ -63,6 +64,11 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
   noteUnsimulatedVmRestrictions(context);
   addNote(context, "peak-load", cluster.vms.length > 0 ? [cluster] : []);
   const name = names.of(cluster);
+  const rules = rulesAcrossGroups(context, instances).map(([name, written]) => ({
+    name,
+    written,
+    remark: undefined,
+  }));
   const lines = [
     ...yamlEntryLines(
       1,
@@ -71,7 +77,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
       `${formatCountWithNoun(cluster.hosts.length, "host")}, ${formatCountWithNoun(cluster.vms.length, "VM")}`,
     ),
     ...settings.flatMap(([key, value, remark]) => yamlEntryLines(2, key, value, remark)),
-    ...Object.entries({ hosts, instances }).flatMap(([key, groups]) =>
+    ...Object.entries({ hosts, instances, rules }).flatMap(([key, groups]) =>
       groups.length === 0
         ? []
         : [
@@ -80,7 +86,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
           ],
     ),
   ];
-  const isShared = storage.written(storage.usual) === "shared" && instances.length > 0;
+  const isShared = storage.usual === "shared" && instances.length > 0;
   return {
     name,
     source: cluster,

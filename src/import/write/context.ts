@@ -1,4 +1,5 @@
 /** Declares the state that the writers of estate.yaml share. */
+
 import type { RawMap } from "../../scenario/paths.ts";
 import type { InventoryApplications, InventoryWorkload } from "../applications.ts";
 import type {
@@ -11,6 +12,7 @@ import type {
 } from "../inventory.ts";
 import type { EstateDomains } from "./domains.ts";
 import type { EstateNameAllocator } from "./names.ts";
+import type { ServedArrays } from "./served-storage.ts";
 import type { StretchedStorageDomains } from "./sites.ts";
 
 /** The state shared by the functions that generate the YAML of one cluster. */
@@ -18,6 +20,7 @@ export interface ClusterWriteContext {
   readonly cluster: InventoryCluster;
   readonly domains: EstateDomains;
   readonly sites: StretchedStorageDomains;
+  readonly served: ServedArrays;
   /** The names that all clusters, hosts and failure domains have in estate.yaml. */
   readonly names: EstateNameAllocator;
   /** Assigns names to the host groups and instance groups that the import generates for this cluster. */
@@ -40,7 +43,7 @@ export interface ClusterWriteContext {
 
 /** The state shared by the functions that generate the YAML of a Kubernetes cluster with workloads. */
 export interface KubernetesWriteContext
-  extends Pick<ClusterWriteContext, "domains" | "sites" | "names" | "notes">,
+  extends Pick<ClusterWriteContext, "domains" | "sites" | "served" | "names" | "notes">,
     InventoryApplications {
   readonly kubernetes: InventoryKubernetesCluster;
   /**

@@ -30,6 +30,8 @@ import { EstateNameAllocator, impliedGroupNameOf, sortByName } from "./names.ts"
 import type { WrittenService } from "./pod-services.ts";
 import { realObjectsByEstateName } from "./real-names.ts";
 import { machineReferences } from "./references.ts";
+import { ServedArrays, type ServerReferences } from "./served-storage.ts";
+import { serverReferences } from "./server-references.ts";
 import { proposedServices } from "./services.ts";
 import { StretchedStorageDomains } from "./sites.ts";
 import { noteOmittedStretchedStorage } from "./stretched.ts";
@@ -71,6 +73,8 @@ export interface EstateLayout {
   readonly notes: readonly ImportNote[];
   /** The names of the services that are Kubernetes APIs. */
   readonly apis: readonly string[];
+  readonly served: ServedArrays;
+  readonly referencesTo: ServerReferences;
 }
 
 /**
@@ -96,6 +100,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   const sites = new StretchedStorageDomains(clusters, domains, names);
   const prefixOf = kubernetesPrefixes(inventory, isAnonymous);
   const referenceTo = machineReferences(clusters, names);
+  const served = new ServedArrays(inventory, names);
   const notes = [...inventory.notes];
   const written: WrittenCluster[] = [];
   for (const cluster of clusters) {
@@ -106,6 +111,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
           cluster,
           domains,
           sites,
+          served,
           names,
           groupNames: names.inner(),
           prefixOf,
@@ -123,7 +129,17 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   const unfinished = sortByName([...inventory.workloads], ([{ name }]) => name).flatMap(
     ([kubernetes, applications]) => {
       const prefix = prefixOf({ of: kubernetes });
-      const context = { kubernetes, ...applications, prefix, domains, sites, names, notes, externalCeph };
+      const context = {
+        kubernetes,
+        ...applications,
+        prefix,
+        domains,
+        sites,
+        served,
+        names,
+        notes,
+        externalCeph,
+      };
       return (
         generateKubernetesCluster(context, written, basic.find(([, , apiOf]) => apiOf === kubernetes)?.[0]) ??
         []
@@ -138,6 +154,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     clusters.length -
     SERVICES_FREE -
     basic.length -
+    served.all.length -
     externalCeph.services.length;
   const withPods = unfinished.map((finish) => {
     const cluster = finish(room);
@@ -148,7 +165,10 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
   const services = [
     ...basic.map(([name, keys]) => ({ role: keys.role, lines: yamlEntryLines(1, name, keys, "assumed") })),
     ...graph,
+    ...served.services().map(([name, keys]) => ({ role: keys.role, lines: yamlEntryLines(1, name, keys) })),
   ];
+  const referencesTo = serverReferences(referenceTo, withPods);
+  const arrays = served.lines(referencesTo, notes);
   const missing = missingDomainsIn(written, domains, sites.missingLinks(clusters));
   // A Kubernetes cluster with workloads replaces the entry of the same name that lists only its bare-metal
   // nodes.
@@ -171,6 +191,7 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     ...block("domains", [
       ...domains.written().flatMap(([kind, domain]) => yamlEntryLines(1, kind, domain)),
       ...sites.lines,
+      ...arrays,
     ]),
     ...block("clusters", [...entries.values()].flat()),
     ...block(
@@ -195,7 +216,9 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     hypervisors: written.flatMap(({ name, source }) => (source.vms.length > 0 ? name : [])),
     services: [...basic.map(([name]) => name), ...graph.map(({ name }) => name)],
     graph,
-    ...(keepsLiveState && { layout: { clusters: written, withPods, names, domains, notes: gaps, apis } }),
+    ...(keepsLiveState && {
+      layout: { clusters: written, withPods, names, domains, notes: gaps, apis, served, referencesTo },
+    }),
   };
 }
 

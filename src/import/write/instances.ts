@@ -8,7 +8,7 @@ import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { sanitizeForDisplay } from "../files/table.ts";
-import { GIB, VM_SETTINGS, type Vm } from "../inventory.ts";
+import { GIB, type InventoryHost, VM_SETTINGS, type Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import { type ClassifiedVm, INSTANCE_GROUP_KINDS } from "./classified-vm.ts";
@@ -24,8 +24,14 @@ import {
 import type { ClusterWriteContext, WrittenGroup } from "./context.ts";
 import { type CpuMemorySize, type HostGroup, shrinkToFitHost } from "./hosts.ts";
 import { formatGib, roundToThreeDigits } from "./lines.ts";
-import { mostCommon, sortByName } from "./names.ts";
-import { type HostsByZone, hostsByZoneOf, inInstanceOrder, instanceGroupPlacement } from "./placement.ts";
+import { sortByName } from "./names.ts";
+import {
+  type HostsByZone,
+  hostsByZoneOf,
+  inInstanceOrder,
+  instanceGroupPlacement,
+  type SharedRule,
+} from "./placement.ts";
 import { preferredHostsByVm, writtenPreferences } from "./preferences.ts";
 import { noteSplitRules, placementConstraintsByVm, type VmConstraints } from "./rules.ts";
 import type { ClusterDiskStorage } from "./storage.ts";
@@ -33,6 +39,8 @@ import type { ClusterDiskStorage } from "./storage.ts";
 export interface WrittenInstanceGroup extends WrittenGroup {
   readonly vms: readonly Vm[];
   readonly size: CpuMemorySize;
+  /** Set if the VMs of the group's anti-affinity rule are in several groups. */
+  readonly sharedRule?: SharedRule;
   /**
    * True if the group is confined to certain hosts only because the other current hosts cannot run its VMs.
    * The restriction need not apply on new hardware.
@@ -71,32 +79,42 @@ export function instanceGroups(
   // host list.
   if (context.keepsLiveState)
     return inDrainOrder(context, classified).map((member, i) =>
-      groupOf(context, resources, [member], new Map(), `guest_${i}`),
+      groupOf(context, resources, [member], new Map(), { fixedName: `guest_${i}` }),
     );
   const zones = hostsByZoneOf(context, open);
   const compatibleWith = compatibleHostFinder(open);
   const members = classified.map((member) => withVmRestrictions(member, compatibleWith(member.vm), zones));
   noteCpuRestrictedVms(context, members);
-  const keyed = groupByKey(members, (member) => keyOf(context, member, zones));
-  // Large VMs are placed first, because small ones fit anywhere.
-  const groups = sortByName(keyed, ([key]) => key)
+  // VMs with one rule or role form a family. It has several groups if its VMs would recover differently.
+  const families = sortByName(
+    groupByKey(members, (member) => familyKeyOf(context, member, zones)),
+    ([key]) => key,
+  )
     .map(([, same]) => same)
+    // Large VMs are placed first, because small ones fit anywhere.
     .sort(
       ([a], [b]) =>
         INSTANCE_GROUP_KINDS.indexOf(a.kind) - INSTANCE_GROUP_KINDS.indexOf(b.kind) ||
         b.sizeClass[1] - a.sizeClass[1],
     );
-  noteSplitRules(context, new Map(groups.map((same) => [same[0].apart, same.length])));
+  noteSplitRules(context, new Map(families.map((same) => [same[0].apart, same.length])));
+  const groups = families.flatMap((family) => {
+    const parts = sortByName(
+      groupByKey(family, (member) => recoveryKeyOf(context, member)),
+      ([key]) => key,
+    );
+    return parts.map(([, same]) => ({ same, family: parts.length > 1 ? family : undefined }));
+  });
   // When restrictions split a group, the part without restrictions is named first, so that it keeps the
   // group's plain name. If all parts have restrictions, the largest part keeps that name.
-  const rank = (same: readonly ClassifiedVm[]): number =>
-    restrictedGroupLabelOf(same[0]) ? 1 / same.length : 0;
+  const rank = ({ same, family }: (typeof groups)[number]): number =>
+    restrictedGroupLabelOf(same[0]) || (family && !isBySize(same[0].kind)) ? 1 / same.length : 0;
   const written = new Map(
     groups
       .toSorted((a, b) => rank(a) - rank(b))
-      .map((same) => [same, groupOf(context, resources, same, zones)]),
+      .map(({ same, family }) => [same, groupOf(context, resources, same, zones, { family })]),
   );
-  return groups.map((same) => written.get(same) as WrittenInstanceGroup);
+  return groups.map(({ same }) => written.get(same) as WrittenInstanceGroup);
 }
 
 /**
@@ -143,8 +161,8 @@ function memberOf(
   };
 }
 
-function keyOf(
-  { cluster, names, referenceTo }: ClusterWriteContext,
+function familyKeyOf(
+  { cluster, names }: ClusterWriteContext,
   {
     vm,
     kind,
@@ -172,8 +190,11 @@ function keyOf(
   ];
   const rule = apart && [apart.name, cluster.rules.indexOf(apart)];
   const hostNames = compatible.map((host) => names.of(host)).sort();
-  const own = vm.needsOwnGroup ? [referenceTo(vm)] : [];
-  return JSON.stringify([kind, role, rule, sizeKey, hostNames, ...(together ? [together] : []), ...own]);
+  return JSON.stringify([kind, role, rule, sizeKey, hostNames, ...(together ? [together] : [])]);
+}
+
+function recoveryKeyOf({ referenceTo }: ClusterWriteContext, { vm, settings }: ClassifiedVm): string {
+  return JSON.stringify([vm.needsOwnGroup ? referenceTo(vm) : "", VM_SETTINGS.map((key) => settings[key])]);
 }
 
 function isBySize(kind: ClassifiedVm["kind"]): boolean {
@@ -185,7 +206,7 @@ function groupOf(
   resources: ClusterHostsAndStorage,
   members: readonly ClassifiedVm[],
   zones: HostsByZone,
-  fixedName?: string,
+  { fixedName, family }: { fixedName?: string; family?: readonly ClassifiedVm[] },
 ): WrittenInstanceGroup {
   const [first] = members;
   const { kind, apart, together, compatible } = first;
@@ -193,18 +214,19 @@ function groupOf(
   const vms = members.map(({ vm }) => vm);
   const { hasControllers } = resources;
   const open = resources.open.flatMap((group) => group.hosts);
-  const isOnArray = vms.every((vm) => resources.storage.written(resources.storage.of(vm)) === "shared");
+  const isOnArray = vms.every((vm) => resources.storage.of(vm) === "shared");
   const datastore =
     isOnArray && compatible && !first.hosts ? confiningDatastoreOf(context, vms, compatible) : undefined;
   const mounts = sortByName(
     (compatible ?? []).map((host) => context.names.of(host)),
     String,
   );
-  const array = datastore && context.sites.mountedArray(datastore, mounts);
+  const array =
+    datastore && context.sites.mountedArray(datastore, mounts, firstLocationOf(context, compatible ?? []));
   const placement = instanceGroupPlacement(context, {
     isImplied: array !== undefined,
     vms,
-    apart,
+    apart: family ? undefined : apart,
     hosts,
     hasHostRule: first.hosts !== undefined,
     zones,
@@ -217,13 +239,14 @@ function groupOf(
       (open.length > 1 &&
         (hosts !== undefined ||
           first.settings.migration === "none" ||
+          first.settings.recovery !== undefined ||
           resources.storage.of(first.vm) === "local")),
   });
   const within = resources.open.filter((group) =>
     group.hosts.some((host) => placement.allowed.includes(host)),
   );
   const size = sizeOf(context, vms, within.length > 0 ? within : resources.open);
-  const settings = settingsOf(context, members);
+  const settings = Object.fromEntries(VM_SETTINGS.map((key) => [key, first.settings[key]]));
   const written = {
     count: vms.length,
     cpu: size.cpu,
@@ -242,7 +265,7 @@ function groupOf(
     ),
   };
   const usual = fixedName ?? nameOf(context, first, placement.zone);
-  const restriction = restrictedGroupLabelOf(first);
+  const restriction = restrictedGroupLabelOf(first) ?? (family && settingWordsOf(first).join("-"));
   const wanted = restriction && context.groupNames.isTaken(usual) ? `${usual}-${restriction}` : usual;
   // A node named control-plane-1 must not share its name with the first VM of the group control-plane.
   const distinct = context.nodeStems.has(wanted) ? `${wanted}-vm` : wanted;
@@ -258,6 +281,7 @@ function groupOf(
         .filter(Boolean)
         .join("; ") || undefined,
     node: first.vm.node,
+    sharedRule: family && apart && { rule: apart, count: family.length, allowed: placement.allowed, zones },
     vms,
     size,
     isOnlyLimited:
@@ -266,6 +290,17 @@ function groupOf(
       placement.zone === undefined &&
       !vms.some((vm) => isTiedToHost(vm, compatible)),
   };
+}
+
+/** Returns the first room, zone or site of `hosts` if they span several, as for an assumed array. */
+function firstLocationOf(
+  { domains }: ClusterWriteContext,
+  hosts: readonly InventoryHost[],
+): string | undefined {
+  const spanned = (["room", "zone", "site"] as const)
+    .map((level) => [...new Set(hosts.flatMap((host) => domains.placeOf(host, level) ?? []))])
+    .find(({ length }) => length > 1);
+  return spanned && sortByName(spanned, String)[0];
 }
 
 function mean(vms: readonly Vm[], amount: (vm: Vm) => number | undefined): number {
@@ -331,40 +366,12 @@ function reservedBy(vms: readonly Vm[], size: CpuMemorySize): object | undefined
 }
 
 /**
- * Returns the most common value of each setting among the VMs in `members`, and adds a note on the VMs that
- * differ.
- */
-function settingsOf(context: ClusterWriteContext, members: readonly ClassifiedVm[]): Vm["settings"] {
-  const usual = Object.fromEntries(
-    VM_SETTINGS.map((key) => [key, mostCommon(members.map(({ settings }) => settings[key]))]),
-  );
-  const others = members
-    .filter(({ settings }) => VM_SETTINGS.some((key) => settings[key] !== usual[key]))
-    .map(({ vm }) => vm);
-  addNote(context, "merged-vm-settings", others);
-  return usual;
-}
-
-/**
  * Returns the name for the instance group of an imported VM, such as `control-plane`, `worker-8x32` or
  * `vm-2x8-high`. A group whose VMs share a placement rule may be named after that rule.
  */
-function nameOf(
-  { groupNames }: ClusterWriteContext,
-  { vm, kind, role, apart, hosts, sizeClass, settings }: ClassifiedVm,
-  zone: string | undefined,
-): string {
-  const { priority, storage, recovery } = settings;
-  const { eviction } = vm.settings;
-  const suffixes = [
-    zone,
-    priority,
-    storage,
-    recovery && "no-ha",
-    eviction && `evict-${eviction}`,
-    vm.settings.migration && "fixed",
-    hosts && "bound",
-  ];
+function nameOf({ groupNames }: ClusterWriteContext, member: ClassifiedVm, zone: string | undefined): string {
+  const { kind, role, apart, hosts, sizeClass } = member;
+  const suffixes = [zone, ...settingWordsOf(member), hosts && "bound"];
   const words =
     kind === "voters"
       ? [role]
@@ -377,4 +384,15 @@ function nameOf(
     .filter(Boolean)
     .join("-")
     .replace(/-(\d+)$/, "_$1");
+}
+
+function settingWordsOf({ vm, settings: { priority, storage, recovery } }: ClassifiedVm): string[] {
+  const { eviction, migration } = vm.settings;
+  return [
+    priority,
+    storage,
+    recovery && "no-ha",
+    eviction && `evict-${eviction}`,
+    migration && "fixed",
+  ].flatMap((word) => word?.replaceAll(" ", "_") ?? []);
 }

@@ -71,8 +71,6 @@ export function instanceGroupPlacement(
     pinned.length > 1 &&
     inZones.size === vms.length &&
     vms.every(({ zone }) => zones.has(zone));
-  const allowedZones = zones.size === 0 ? 0 : new Set(allowed.map(({ place }) => place.zone)).size;
-  const places = { host: allowed.length, zone: allowedZones };
   addNote(
     context,
     "ignored-zones",
@@ -91,22 +89,42 @@ export function instanceGroupPlacement(
   const written = {
     ...(isOnePerZone
       ? { spread: { over: "zone", strict: true, pinned: true } }
-      : rule && (vms.length > 1 || rule.selectsOwnPod) && apartBy(context, rule, vms.length, places)),
+      : rule &&
+        (vms.length > 1 || rule.selectsOwnPod) &&
+        apartBy(context, { rule, count: vms.length, allowed, zones })),
     in: scalarOrList([...(input.isImplied ? [] : only), ...starts]),
   };
   return { allowed, zone, written };
+}
+
+/** An anti-affinity rule, with the number of its VMs and the hosts on which they may run. */
+export interface SharedRule {
+  readonly rule: InventoryRule;
+  readonly count: number;
+  readonly allowed: readonly InventoryHost[];
+  readonly zones: HostsByZone;
+}
+
+/** Returns the entries of a cluster's key `rules`: the anti-affinity rules that span several `groups`. */
+export function rulesAcrossGroups(
+  context: ClusterWriteContext,
+  groups: readonly { readonly name: string; readonly sharedRule?: SharedRule }[],
+): [name: string, keys: RawMap][] {
+  const parts = groups.flatMap(({ name, sharedRule }) => (sharedRule ? { name, ...sharedRule } : []));
+  return groupByKey(parts, ({ rule }) => rule).map(([, same]) => {
+    const allowed = [...new Set(same.flatMap((part) => part.allowed))];
+    const keys = apartBy(context, { ...same[0], allowed });
+    return [`${same[0].name}-rule`, { instances: same.map(({ name }) => name), ...keys }];
+  });
 }
 
 /**
  * Returns the scenario key `apart` (hard) or `spread` (soft) for an anti-affinity rule. A mandatory rule
  * becomes soft if it has more VMs than there are hosts or zones.
  */
-function apartBy(
-  context: ClusterWriteContext,
-  rule: InventoryRule,
-  count: number,
-  places: { host: number; zone: number },
-): RawMap {
+function apartBy(context: ClusterWriteContext, { rule, count, allowed, zones }: SharedRule): RawMap {
+  const allowedZones = zones.size === 0 ? 0 : new Set(allowed.map(({ place }) => place.zone)).size;
+  const places = { host: allowed.length, zone: allowedZones };
   const over = rule.byZone && places.zone > 1 ? "zone" : "host";
   addNote(context, "zone-rules-per-host", rule.byZone && over === "host" ? [rule] : [], {
     isHarmless: context.cluster.hosts.every(({ place }) => place.zone !== undefined),

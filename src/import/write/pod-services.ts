@@ -47,6 +47,7 @@ export class WorkloadServiceWriter {
   readonly #applications = new Map<string, string>();
   /** The `id` of each workload whose volumes may be on a Ceph cluster outside Kubernetes. */
   readonly #cephClients: ReadonlySet<number>;
+  readonly #volumes: ReadonlyMap<number, InventoryWorkload["volume"]>;
 
   /**
    * Reserves a service name for each workload in `first` before any other service is named, so that later
@@ -63,6 +64,7 @@ export class WorkloadServiceWriter {
     this.#cephClients = new Set(
       workloads.filter((each) => externalCeph.clients.has(each)).map(({ id }) => id),
     );
+    this.#volumes = new Map(workloads.map(({ id, volume }) => [id, volume]));
     const ofWorkload = new Map(
       services.flatMap((service) =>
         service.members.length === 1 && !service.namesLast ? [[service.members[0], service]] : [],
@@ -150,7 +152,7 @@ export class WorkloadServiceWriter {
           need: tooDeep.has(service) ? "optional" : (service.calls.get(called) as InventoryCall).need,
         }),
       );
-      calls.push(...this.#cephCallsOf(service));
+      calls.push(...this.#cephCallsOf(service), ...this.#volumeCallsOf(service));
       const keys = {
         role: service.role,
         ...service.define?.({ podsOf, nameOf: (other) => this.nameOf(other), api }),
@@ -183,6 +185,15 @@ export class WorkloadServiceWriter {
     const isClient = (id: number): boolean => this.#cephClients.has(id);
     if (members.length === 0 || !members[needsAny ? "every" : "some"](isClient)) return [];
     return this.#context.externalCeph.names.map((name) => ({ name, source: "volume", need: "assumed" }));
+  }
+
+  /** Returns the calls to served storage that the key `storage` of the workloads does not name. */
+  #volumeCallsOf({ members, needsAny }: InventoryService): WrittenCall[] {
+    const { served } = this.#context;
+    const used = members.map((id) => served.backingOf(this.#volumes.get(id))?.others ?? []);
+    return [...new Set(used.flat())]
+      .filter((storage) => !needsAny || used.every((own) => own.includes(storage)))
+      .map((storage) => ({ name: served.serviceOf(storage), source: "volume", need: "required" }));
   }
 
   #calleesOf({ calls }: InventoryService): InventoryService[] {

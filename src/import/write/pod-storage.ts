@@ -1,10 +1,14 @@
 /** Generates the key `storage` of Kubernetes workloads. */
+
 import type { RawMap } from "../../scenario/paths.ts";
+import { UNDESCRIBED_STORAGE } from "../../scenario/schema/storage.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { type InventoryWorkload, LONGHORN_COPIES } from "../applications.ts";
 import { addNote } from "../notes/add.ts";
 import { cephSettings } from "./ceph.ts";
 import type { KubernetesWriteContext } from "./context.ts";
 import type { NodeGroup } from "./nodes.ts";
+import { longhornSetting } from "./storage.ts";
 
 /**
  * Returns a function that gives the value of a workload's key `storage`. `stretched` is the value for volumes
@@ -34,23 +38,30 @@ export function storageChooser(
     noun: "workload",
   });
   const onCeph = new Map([...settings].map(([{ id }, setting]) => [id, setting]));
-  const longhorn = longhornSetting(context, usersOf("longhorn"), machines.length);
+  const longhorn = longhornSettings(context, usersOf("longhorn"), machines.length);
   return ({ id, volume }) => {
     if (volume === undefined || volume.scope === "node") return volume && "local";
     if (volume.isOnCeph && stretched) return stretched;
-    return volume.onNodes ? (onCeph.get(id) ?? longhorn) : "shared";
+    if (volume.onNodes) return onCeph.get(id) ?? longhorn.get(id);
+    const { served } = context;
+    return served.arrayOf(volume) ?? (served.backingOf(volume)?.isOnArray ? UNDESCRIBED_STORAGE : "shared");
   };
 }
 
-/** A cluster has one Longhorn datastore, so its volume with the fewest copies stands for all. */
-function longhornSetting(
+/** Returns the setting of each workload's volume. Each number of copies is a datastore of its own. */
+function longhornSettings(
   context: KubernetesWriteContext,
   workloads: readonly InventoryWorkload[],
   nodeCount: number,
-): string | RawMap {
-  const stated = workloads.map(({ volume }) => volume?.onNodes?.copies ?? LONGHORN_COPIES);
-  const copies = stated.reduce((fewest, each) => Math.min(fewest, each), nodeCount);
-  const users = workloads.map(({ label }) => ({ name: label }));
-  addNote(context, "longhorn-copies", users, { details: { copies }, isWarning: new Set(stated).size > 1 });
-  return copies === LONGHORN_COPIES ? "longhorn" : { longhorn: { copies } };
+): Map<number, string | RawMap> {
+  const groups = groupByKey(workloads, ({ volume }) =>
+    Math.min(nodeCount, volume?.onNodes?.copies ?? LONGHORN_COPIES),
+  );
+  return new Map(
+    groups.flatMap(([copies, same]) => {
+      const users = same.map(({ label }) => ({ name: label }));
+      addNote(context, "longhorn-copies", users, { details: { copies } });
+      return same.map(({ id }) => [id, longhornSetting(copies, groups.length > 1)]);
+    }),
+  );
 }

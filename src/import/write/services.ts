@@ -47,8 +47,9 @@ export function proposedServices(
       groupsOf("control-plane", "api-server"),
       groupsOf("worker"),
     ];
+    const store = nodeGroups.some(({ node }) => node.object.datastore === "dqlite") ? "dqlite" : "etcd";
     const api = {
-      quorum: etcdMembers.length === 0 ? undefined : { [`${prefix}etcd`]: scalarOrList(etcdMembers) },
+      quorum: etcdMembers.length === 0 ? undefined : { [`${prefix}${store}`]: scalarOrList(etcdMembers) },
       needs:
         servers.length === 0 || String(servers) === String(etcdMembers) ? undefined : needsOf("1", servers),
     };

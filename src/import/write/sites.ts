@@ -17,15 +17,10 @@ export class StretchedStorageDomains {
   readonly #domains: EstateDomains;
   readonly #names: EstateNameAllocator;
   /**
-   * The YAML lines that declare each witness and each pair of arrays in use, keyed by its name under
+   * The YAML lines that declare each witness and each array in use, keyed by its name under
    * `domains`.
    */
   readonly #entries = new Map<string, string[]>();
-  /**
-   * The name of each pair of storage arrays, keyed by the pair's two sites. Clusters that span the same sites
-   * share the arrays.
-   */
-  readonly #pairs = new Map<string, string>();
   /** The YAML lines that declare each link, keyed by the names of its two ends. */
   readonly #links = new Map<string, string[]>();
   readonly #monitors = new Map<string, string>();
@@ -66,15 +61,16 @@ export class StretchedStorageDomains {
   /**
    * Declares a witness and returns its name. A witness that is a host of the estate needs no declaration. Any
    * other witness is declared as a failure domain without hosts. That domain is a rack if the witness shares
-   * a location with hosts of the estate, and otherwise a site.
+   * a location with hosts of the estate or is `backedBy` one of its VMs, and otherwise a site.
    */
-  witness(witness: StorageWitness | InventoryHost, remark: string): string {
+  witness(witness: StorageWitness | InventoryHost, remark: string, backedBy?: string): string {
     const name = this.#names.of(witness);
     this.#used.add(witness);
     if (!("hosts" in witness)) return name;
     const place = witness.hosts.map((host) => this.#domains.placeAround(host)).findLast(Boolean);
     if (place !== undefined) this.#witnessPlaces.set(name, place);
-    this.#entries.set(name, yamlEntryLines(1, name, { kind: place ? "rack" : "site", in: place }, remark));
+    const kind = place || backedBy ? "rack" : "site";
+    this.#entries.set(name, yamlEntryLines(1, name, { kind, in: place, backedBy }, remark));
     return name;
   }
 
@@ -91,9 +87,9 @@ export class StretchedStorageDomains {
    * Links the two `sites`, which are locations at `level`, to each other and to the witness's site. Returns
    * false and adds nothing if `#canLink` rejects these links in combination with the existing ones.
    */
-  connect(sites: readonly string[], level: LocationLevel, witness?: StorageWitness | InventoryHost): boolean {
-    const third = witness && this.#siteOf(witness, level);
-    const isApart = third !== undefined && !this.#chainOf(third).some((place) => sites.includes(place));
+  connect(sites: readonly string[], level: LocationLevel, witness: StorageWitness | InventoryHost): boolean {
+    const third = this.#siteOf(witness, level);
+    const isApart = !this.#chainOf(third).some((place) => sites.includes(place));
     const ends = isApart ? [...sites, third] : sites;
     if (!this.#canLink(ends)) return false;
     for (const [a, b] of pairsOf(ends))
@@ -112,8 +108,8 @@ export class StretchedStorageDomains {
     return around ?? this.#names.of(witness);
   }
 
-  /** Declares one array for all datastores that exactly the `hosts` mount, and returns its name. */
-  mountedArray(datastore: string, hosts: readonly string[]): string {
+  /** Declares one array in `location` for all datastores that exactly the `hosts` mount, and returns its name. */
+  mountedArray(datastore: string, hosts: readonly string[], location: string | undefined): string {
     const key = JSON.stringify(hosts);
     const name =
       this.#mounted.get(key) ??
@@ -121,18 +117,13 @@ export class StretchedStorageDomains {
     this.#mounted.set(key, name);
     this.#entries.set(
       name,
-      yamlEntryLines(1, name, { kind: "array", mountedBy: hosts }, "assumed to be an array of its own"),
+      yamlEntryLines(
+        1,
+        name,
+        { kind: "array", in: location, mountedBy: hosts },
+        "assumed to be an array of its own",
+      ),
     );
-    return name;
-  }
-
-  /** Declares an array in each of the two `sites`, and returns the name of the pair. */
-  arrays(sites: readonly string[]): string {
-    const key = JSON.stringify(sites);
-    const name = this.#pairs.get(key) ?? this.#names.reserve("metro-array");
-    this.#pairs.set(key, name);
-    const places = Object.fromEntries(sites.map((site) => [site, 1]));
-    this.#entries.set(name, yamlEntryLines(1, name, { kind: "array", in: places }, "assumed"));
     return name;
   }
 

@@ -1,6 +1,8 @@
 /** Determines the kind of storage that holds the disks of a cluster's VMs. */
 
 import type { RawMap } from "../../scenario/paths.ts";
+import { UNDESCRIBED_STORAGE } from "../../scenario/schema/storage.ts";
+import { LONGHORN_COPIES } from "../applications.ts";
 import type { Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
@@ -42,23 +44,45 @@ export function clusterDiskStorageOf(context: ClusterWriteContext): ClusterDiskS
   const usual = possible();
   const isUsed = (kind?: string): boolean => vms.some((vm) => possible(vm.settings.storage) === kind);
   const vsan = isUsed("vsan") ? vsanStorageSetting(context) : "vsan";
-  const spanning = isUsed(stretched?.storage)
-    ? stretchedStorageSetting(context, context.cluster, context.cluster.ceph)
-    : undefined;
-  const onCeph =
-    stretched?.storage === "ceph" ? [] : vms.filter((vm) => possible(vm.settings.storage) === "ceph");
+  const spanning =
+    stretched && isUsed("ceph")
+      ? stretchedStorageSetting(context, context.cluster, context.cluster.ceph)
+      : undefined;
+  const onCeph = stretched ? [] : vms.filter((vm) => possible(vm.settings.storage) === "ceph");
   const ceph = cephStorageOf(context, onCeph);
-  const settings: Partial<Record<string, string | RawMap>> = { vsan, ...ceph.settings };
+  const settings: Partial<Record<string, string | RawMap>> = { vsan, ceph: spanning, ...ceph.settings };
+  const kindOf = (vm: Vm): string => {
+    const kind = context.served.arrayOf(vm) ?? ceph.kinds.get(vm) ?? possible(vm.settings.storage);
+    const copies = Math.min(hosts.length, vm.longhornCopies ?? Infinity);
+    if (
+      kind !== "longhorn" ||
+      vm.longhornCopies === undefined ||
+      copies === Math.min(hosts.length, LONGHORN_COPIES)
+    )
+      return kind;
+    settings[longhornName(copies)] = longhornSetting(copies, true);
+    return longhornName(copies);
+  };
+  const kinds = new Map(vms.map((vm) => [vm, kindOf(vm)]));
+  // An explicit `shared` would never fail, but no export says where the array is.
   const written = (storage: string): string | RawMap =>
-    (storage === stretched?.storage ? spanning : settings[storage]) ?? storage;
-  // An assumed array must not make a verdict of `whatif` unsafe, so its estate states `shared`.
-  const isDefault = written(usual) === platformDefault && !(context.keepsLiveState && usual === "shared");
+    settings[storage] ?? (storage === "shared" ? UNDESCRIBED_STORAGE : storage);
   return {
     usual,
-    of: (vm) => ceph.kinds.get(vm) ?? possible(vm.settings.storage),
+    of: (vm) => kinds.get(vm) as string,
     written,
-    settings: isDefault ? [] : [["storage", written(usual)]],
+    settings: (settings[usual] ?? usual) === platformDefault ? [] : [["storage", written(usual)]],
   };
+}
+
+function longhornName(copies: number): string {
+  return `longhorn-${copies}x`;
+}
+
+/** Returns the setting of a Longhorn datastore. It needs a name if the cluster `hasOthers`. */
+export function longhornSetting(copies: number, hasOthers: boolean): string | RawMap {
+  if (copies === LONGHORN_COPIES) return "longhorn";
+  return { longhorn: { copies, name: hasOthers ? longhornName(copies) : undefined } };
 }
 
 /** Returns a kind of storage for each of `vms`, and its setting. A further Ceph cluster is a further kind. */

@@ -1,4 +1,4 @@
-/** Generates the `storage` of a cluster whose mirrored arrays or Ceph pools span two sites. */
+/** Generates the `storage` of a cluster whose Ceph pools span two sites. */
 
 import { LINKED_SITES_MAX } from "../../model/sites.ts";
 import type { RawMap } from "../../scenario/paths.ts";
@@ -26,42 +26,33 @@ const PREFERRED_NAME = /preferred|primary/i;
 export function stretchedStorageSetting(
   context: StretchContext &
     Pick<ClusterWriteContext, "names"> &
-    Partial<Pick<ClusterWriteContext, "referenceTo" | "keepsLiveState">>,
+    Partial<Pick<ClusterWriteContext, "referenceTo">>,
   cluster: InventoryCluster,
   [ceph]: readonly (CephLayout | undefined)[] = [],
 ): RawMap | undefined {
   if (cluster.stretched === undefined || !isInTwoPlaces(context, cluster.stretched)) return undefined;
-  const { storage, level, halves, witness } = cluster.stretched;
-  // Mirrored arrays work without a witness, so an estate has one only if the exports show it.
-  const hasWitness = storage === "ceph" || cluster.witness !== undefined || context.keepsLiveState;
-  const remark = storage === "ceph" ? "Ceph tiebreaker" : "assumed witness";
-  const witnessName = hasWitness ? context.sites.witness(witness, remark) : undefined;
-  addStretchedClusterLinks(context, cluster, { halves, level, ...(hasWitness && { witness }) });
-  if (storage === "ceph") {
-    const named = new Set(ceph?.osdHosts?.map(({ name }) => name));
-    const holders = halves.map((half) => half.filter(({ name }) => named.has(name)));
-    const isLocated = holders.every(({ length }) => length >= 2);
-    addNote(context, "stretched-ceph", [cluster], { details: { isLocated } });
-    const isNarrower = isLocated && holders.flat().length < halves.flat().length;
-    const hosts = holders.flat().map((host) => context.names.of(host));
-    const machines = cluster.hosts.map((host) => ({ name: host.name, written: context.names.of(host) }));
-    const quorum = ceph?.quorums.at(0);
-    return {
-      ceph: {
-        copies: 4,
-        apart: level,
-        witness: witnessName,
-        hosts: isNarrower ? sortByName(hosts, String) : undefined,
-        monitors:
-          quorum &&
-          monitorNamesOf(context, { machines, referenceTo: context.referenceTo }, quorum, witnessName),
-      },
-    };
-  }
-  addNote(context, "mirrored-arrays", [cluster]);
-  const preferred = preferredSite(context, cluster, halves, level);
-  const arrays = context.sites.arrays(sitesOf(context, halves, level));
-  return { mirrored: { arrays, witness: witnessName, preferred } };
+  const { level, halves, witness } = cluster.stretched;
+  const witnessName = context.sites.witness(witness, "Ceph tiebreaker");
+  addStretchedClusterLinks(context, cluster, cluster.stretched);
+  const named = new Set(ceph?.osdHosts?.map(({ name }) => name));
+  const holders = halves.map((half) => half.filter(({ name }) => named.has(name)));
+  const isLocated = holders.every(({ length }) => length >= 2);
+  addNote(context, "stretched-ceph", [cluster], { details: { isLocated } });
+  const isNarrower = isLocated && holders.flat().length < halves.flat().length;
+  const hosts = holders.flat().map((host) => context.names.of(host));
+  const machines = cluster.hosts.map((host) => ({ name: host.name, written: context.names.of(host) }));
+  const quorum = ceph?.quorums.at(0);
+  return {
+    ceph: {
+      copies: 4,
+      apart: level,
+      witness: witnessName,
+      hosts: isNarrower ? sortByName(hosts, String) : undefined,
+      monitors:
+        quorum &&
+        monitorNamesOf(context, { machines, referenceTo: context.referenceTo }, quorum, witnessName),
+    },
+  };
 }
 
 /**
@@ -82,9 +73,7 @@ export function noteOmittedStretchedStorage(
 ): void {
   const divided = clusters.filter(({ stretched }) => stretched && !isInTwoPlaces(context, stretched));
   addNote(context, "divided-storage-site", divided);
-  const unused = clusters.filter(
-    ({ stretched }) => stretched?.storage === "ceph" && !context.sites.isUsed(stretched.witness),
-  );
+  const unused = clusters.filter(({ stretched }) => stretched && !context.sites.isUsed(stretched.witness));
   addNote(
     context,
     "unused-ceph-stretch-mode",
@@ -108,15 +97,11 @@ export function noteMissingQuorumDevice(context: ClusterWriteContext): void {
   addNote(context, "missing-qdevice", [cluster]);
 }
 
-/** Adds the links between the two halves of `cluster` and any witness, which must already be declared. */
+/** Adds the links between the two halves of `cluster` and its witness, which must already be declared. */
 export function addStretchedClusterLinks(
   context: StretchContext,
   cluster: InventoryCluster,
-  {
-    halves,
-    level,
-    witness,
-  }: Pick<StretchedStorage, "halves" | "level"> & Partial<Pick<StretchedStorage, "witness">>,
+  { halves, level, witness }: StretchedStorage,
 ): void {
   if (context.sites.connect(sitesOf(context, halves, level), level, witness)) return;
   addNote(context, "too-many-linked-sites", [cluster], { details: { limit: LINKED_SITES_MAX } });

@@ -48,7 +48,8 @@ function layoutSetting(context: ClusterWriteContext): string | RawMap {
   if (!witness) return apart === "host" ? "vsan" : { vsan: { apart } };
   if (hosts.length === 2) addNote(context, "two-node-vsan", [cluster]);
   else addNote(context, "stretched-vsan", [cluster], { details: { level: exact } });
-  const layout = { copies: 2, apart, witness: sites.witness(witness, "vSAN witness") };
+  const appliance = witness.appliance && context.referenceTo(witness.appliance);
+  const layout = { copies: 2, apart, witness: sites.witness(witness, "vSAN witness", appliance) };
   const adaptiveQuorum = apart === "host" || hasAdaptiveQuorum(context) ? undefined : false;
   // Add no links if the fault domains match no location level. Also add none for a two-node cluster within
   // one site, because its hosts are normally cabled directly to each other.

@@ -124,6 +124,7 @@ export function generateKubernetesCluster(
       const places = [...affinityOf(workload.eligible, groups), ...initialNodesOf(workload, nodeNames, name)];
       const keys = {
         ...settings[i],
+        shareManager: workload.shareManager && nodeNames.get(workload.shareManager),
         resources: resources.requestedBy(workload),
         tags: scalarOrList(pods.tagsOf(workload.id)),
         ...podNeedKeysOf(context, workload, (service) => proposals.nameOf(service), isOnVms),
@@ -165,7 +166,10 @@ function noteAssumptions(
     context,
     "volume-storage",
     workloads
-      .filter(({ volume }) => volume && volume.scope !== "node" && !volume.onNodes)
+      .filter(
+        ({ volume }) =>
+          volume && volume.scope !== "node" && !volume.onNodes && !context.served.arrayOf(volume),
+      )
       .map(({ label }) => ({ name: label })),
   );
 }

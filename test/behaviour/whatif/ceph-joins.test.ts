@@ -272,7 +272,7 @@ describe("with Rook", () => {
     const second = daemons("osd", others);
     for (const { metadata } of second) metadata.namespace = "second";
     const files = rookSite([...NODES, ...others], [...pool(sized(3)), ...daemons("osd", NODES), ...second]);
-    const ignore = ["rook-ceph", "second"];
+    const ignore = ["rook-ceph", "second", "missing-control-plane"];
     expectAnswer(await ask(files, { fail: ["n1", "n2"], ignore }), "unsafe", "Ceph stops its I/O");
     const answer = await ask(files, { fail: ["m1", "m2"], ignore });
     expect(answer.verdict, reportOf(answer)).toBe("safe");

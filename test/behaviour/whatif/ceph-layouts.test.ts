@@ -79,7 +79,7 @@ describe("the rule of a pool", () => {
       "tree.json": osdTree(NODES),
       "mon.json": monitorMap(NODES.slice(3)),
     });
-    expectAnswer(await whatif(files, { fail, tolerate: "1m" }), verdict);
+    expectAnswer(await whatif(files, { ignore: ["missing-control-plane"], fail, tolerate: "1m" }), verdict);
   });
 
   test.each([

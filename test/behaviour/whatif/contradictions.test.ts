@@ -54,7 +54,7 @@ describe("a service whose only pod is on a NotReady node", () => {
     ["unknown", "True", { fail: ["n1"] }],
     ["unknown", "True", { fail: ["east"] }],
     ["safe", "True", { fail: ["n1"], ignore: ["web"] }],
-    ["safe", "True", { fail: ["n3"] }],
+    ["safe", "True", { fail: ["n3"], ignore: ["missing-control-plane"] }],
     ["safe", "False", { fail: ["n1"] }],
   ])("is %s if its readiness is %s, for %j", async (verdict, status, question) => {
     expectAnswer(await ask(withStatus(/Pod/, ready(status), items), question), verdict);

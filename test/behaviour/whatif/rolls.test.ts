@@ -88,7 +88,7 @@ describe("a roll", () => {
   const web = (spare) => [...running("web", ALL, APART), budget("web", { maxUnavailable: spare })];
 
   test.each([1, 2, 3])("is safe for as many nodes at once as the budget allows: %i", async (spare) => {
-    const { verdict, roll } = await ask(web(spare), { roll: "n*" });
+    const { verdict, roll } = await ask(web(spare), { roll: "n*", ignore: ["missing-control-plane"] });
     expect([verdict, roll.largest_parallel, roll.tested_all]).toEqual(["safe", spare, true]);
   });
 

@@ -61,15 +61,25 @@ test.each([
 });
 
 test.each([
-  [2, 1],
-  [3, 2],
-  [5, 3],
-])("an unrecognized StatefulSet of %i replicas with their own volumes needs %i", async (replicas, needed) => {
-  const volumeClaimTemplates = [{ metadata: { name: "data" }, spec: { accessModes: ["ReadWriteOnce"] } }];
-  const { services, checks } = await estateOf([statefulSet("store", {}, { replicas, volumeClaimTemplates })]);
-  expect(services.store.needs).toBe(`${needed} of metal/store`);
-  expect(checks.includes("majority of the replicas for 1 stateful service (store)")).toBe(needed > 1);
-});
+  [2, "example/store", false, 2, "holds a shard"],
+  [5, "example/store", false, 5, "holds a shard"],
+  [2, "example/store", true, 1, ""],
+  [5, "example/store", true, 3, "majority of the replicas for 1 stateful service (store)"],
+  [2, "postgres", false, 1, ""],
+  [3, "postgres", false, 2, "majority of the replicas for 1 stateful service (store)"],
+])(
+  "%i replicas of %s with their own volumes (budget: %s) need %i",
+  async (replicas, image, hasBudget, needed, text) => {
+    const volumeClaimTemplates = [{ metadata: { name: "data" }, spec: { accessModes: ["ReadWriteOnce"] } }];
+    const { services, checks } = await estateOf([
+      statefulSet("store", { containers: [{ image }] }, { replicas, volumeClaimTemplates }),
+      ...(hasBudget ? [budget("store", { maxUnavailable: 1 })] : []),
+    ]);
+    expect(services.store.needs).toBe(`${needed} of metal/store`);
+    expect(checks).toContain(text);
+    expect(checks.includes("stateful service")).toBe(needed > 1);
+  },
+);
 
 test.each([
   [undefined, 3],
@@ -251,7 +261,7 @@ test("a rule selects other workloads, narrowed by matchLabelKeys", async () => {
 test.each([
   [{ provisioner: "driver.longhorn.io", parameters: { numberOfReplicas: "2" } }, { longhorn: { copies: 2 } }],
   [{ provisioner: "rook-ceph.rbd.csi.ceph.com" }, "ceph"],
-  [{ provisioner: "rbd.csi.ceph.com" }, "shared"],
+  [{ provisioner: "rbd.csi.ceph.com" }, "undescribed"],
 ])("a volume of the class %j is on %j", async (fields, storage) => {
   const volumeClaimTemplates = [{ metadata: { name: "data" }, spec: { storageClassName: "fast" } }];
   const { instances } = await estateOf([

@@ -79,7 +79,9 @@ test("a constraint that is only preferred cannot change a drain", () => {
 // A premise lets a verdict be safe without evidence, so a new one needs a decision.
 test("a safe verdict rests on these premises alone", () => {
   const used = Object.values(NOTE_CATALOG).flatMap(({ verdict }) => verdict.premise ?? []);
-  const expected = "calls joins mirroring omitted replicas supplies unused witnesses".split(" ");
+  const expected = "addresses calls joins mirroring omitted replicas supplies unused voters witnesses".split(
+    " ",
+  );
   expect([[...new Set(used)].sort(), Object.keys(PREMISES).sort()]).toEqual([expected, expected]);
 });
 

@@ -199,48 +199,30 @@ describe("a vSphere cluster on shared storage", () => {
   test.each<[string, Files]>([
     ["VMs of both sites share a datastore", onDatastores(ONE)],
     ["hosts of both sites mount the datastores", onDatastores(TWO, { lun1: EVERY_HOST, lun2: EVERY_HOST })],
-  ])("has mirrored arrays if %s", async (_, files) => {
+  ])("has one array at the first site if %s", async (_, files) => {
     const { text, at, checks, missing } = await imported({ ...files, ...located(hosts, HALVES) });
-    expect(at("clusters.metro.storage")).toEqual({
-      mirrored: { arrays: "metro-array", preferred: "east" },
-    });
-    expect(checks).toContainEqual(expect.stringMatching(/mirrored pair is assumed/));
-    expect(missing.kinds).toEqual(["racks", "switches", "power feeds"]);
+    expect(at("clusters.metro.storage")).toBeUndefined();
+    expect(checks).toContainEqual(expect.stringMatching(/one array at the first site is assumed/));
+    expect(missing.lines).toContain("  east-west-link: {between: [east, west]}");
     expectEverythingUsed(text);
-    expectFailover(text, "west", "east-west-link");
-    expect(minutesDown(text, "metro-array-2")).toBeLessThan(1);
-    // Without a witness, responders must force the other array into service.
-    expect(minutesDown(text, "east")).toBeGreaterThan(15);
+    expect(minutesDown(text, "west")).toBeLessThan(15);
+    expect(minutesDown(text, "east")).toBeGreaterThan(55);
   });
 
-  test("takes the corrections that its notes propose", async () => {
+  test("takes the mirror that its note proposes", async () => {
     const estate = await textOf({ ...onDatastores(ONE), ...located(hosts, HALVES) });
-    const corrected = (storage: string): Model => {
-      const overlay = `{include: estate.yaml, domains: {east-west-link: {count: 2}}, clusters: {metro: {storage: ${storage}}}}`;
-      return compile(parseScenario(overlay, "s.yaml", {}, { "estate.yaml": estate }));
-    };
-    const model = corrected("{mirrored: {witness: none, preferred: west}}");
-    const [store] = model.stores;
-    const { witness, sides = [] } = (store.kind === "mirrored" && store.arbitration) || {};
-    expect([witness, sides.map(({ place }) => model.domains[place].name)]).toEqual([
-      undefined,
-      ["west", "east"],
-    ]);
-    expect(linksOf(model).filter((link) => link === "east west")).toHaveLength(2);
-    expect(corrected("metro-array-1").stores.map(({ name }) => name)).not.toContain("metro/mirrored");
+    const domains = "{array: {in: {east: 1, west: 1}}, link: {between: [east, west]}}";
+    const overlay = `{include: estate.yaml, domains: ${domains}, clusters: {metro: {storage: mirrored}}}`;
+    const model = compile(parseScenario(overlay, "s.yaml", {}, { "estate.yaml": estate }));
+    expect(model.stores.map(({ kind }) => kind)).toEqual(["mirrored"]);
   });
 
-  test("has none if each site has its own datastore, and the scenario proposes the link", async () => {
+  test("has no mirror if each site has its own datastore, and the scenario proposes the link", async () => {
     const files = onDatastores(TWO, { lun1: "metro1, metro2", lun2: "metro3, metro4" });
     const { at, checks, missing } = await imported({ ...files, ...located(hosts, HALVES) });
     expect(at("clusters.metro.storage")).toBeUndefined();
     expect(checks).toEqual([expect.stringMatching(/do not show that most VMs of 1 cluster \(metro\)/)]);
     expect(missing.lines).toContain("  east-west-link: {between: [east, west]}");
-  });
-
-  test("names the VMs whose datastore only one site mounts", async () => {
-    const { checks } = await imported({ ...onDatastores(ONE.with(3, "lun2")), ...located(hosts, HALVES) });
-    expect(checks).toContainEqual(expect.stringMatching(/1 VM \(vm-metro4\) as mirrored, although/));
   });
 
   test.each<[string, Files]>([

@@ -77,7 +77,10 @@ describe("a stretched cluster survives the loss of either fault domain", () => {
         ? { apart: "rack" }
         : { apart: "site", preferred: "east" };
     expect(at("clusters.metro.storage")).toEqual({ vsan: { copies: 2, witness, ...layout } });
-    expect(services).toEqual(["metro-vms"]);
+    expect(services).toEqual([
+      "metro-vms",
+      ...(at("domains.witness1.backedBy") ? ["standalone-far-vms"] : []),
+    ]);
     expect(checks).toContainEqual(expect.stringMatching(/\(metro\).* as (stretched|two-node) vSAN/));
     expectRestartOnly(text, ["east", "west"]);
     expect(minutesDown(text, witness)).toBeLessThan(1);

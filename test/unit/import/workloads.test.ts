@@ -338,11 +338,11 @@ describe("the volumes of a StatefulSet", () => {
   ];
 
   test.each<[string, object[], object]>([
-    ["are shared by default", [], { storage: "shared" }],
+    ["are undescribed by default", [], { storage: "undescribed" }],
     [
       "can be ReadWriteMany",
       claims({ accessModes: ["ReadWriteMany"] }),
-      { storage: "shared", accessMode: "ReadWriteMany" },
+      { storage: "undescribed", accessMode: "ReadWriteMany" },
     ],
     [
       "start replicas in their zones",
@@ -357,7 +357,7 @@ describe("the volumes of a StatefulSet", () => {
     [
       "can be in several zones",
       [0, 1].map((n) => volume(`data-web-${n}`, ZONE, "east", "west")),
-      { storage: "shared" },
+      { storage: "undescribed" },
     ],
     ["are zonal on cloud disks", storageClass("ebs.csi.aws.com"), { storage: "shared", zonal: true }],
     ["are local with a local provisioner", storageClass("rancher.io/local-path"), { storage: "local" }],

@@ -26,6 +26,8 @@ export interface RunningWorkload {
   readonly pods: readonly PodManifest[];
   /** The rack of each replica, if the software that the workload runs is rack-aware. */
   readonly racks?: readonly (string | undefined)[];
+  /** True if a disruption budget selects the pods. */
+  readonly hasBudget?: boolean;
 }
 
 /** Returns the workloads of a cluster that have at least one replica, each with its pods. */

@@ -1,5 +1,6 @@
 /** Converts the objects of one cluster to the workloads and services of the inventory. */
 
+import { RESPONDER_TIMES } from "../../../catalog/platforms/server.ts";
 import { MODEL_SIZE_LIMITS } from "../../../scenario/compile/limits.ts";
 import type { RawMap } from "../../../scenario/paths.ts";
 import { sumBy } from "../../../statistics/sum.ts";
@@ -32,6 +33,8 @@ import { workloadFactsLookup } from "./real-workloads.ts";
 import { replicaRequestOf, requestsBesidesCpuAndMemory } from "./requests.ts";
 import { rookClustersIn } from "./rook-daemons.ts";
 import type { PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
+import { sealedWorkloads } from "./sealed.ts";
+import { shareManagersOf } from "./share-managers.ts";
 import { keepsDataOnHost, servicesByWorkload, softwareKindOf, unconfirmedDataStoreHint } from "./software.ts";
 import { type WorkloadStorage, WorkloadStorageResolver } from "./volumes.ts";
 import { WorkloadIndex } from "./workload-index.ts";
@@ -62,7 +65,9 @@ export function applicationsOf(
   observed: readonly ObservedCall[],
   notes: WorkloadNoteRecorder,
 ): InventoryApplications | LiveApplications {
-  const all = runningWorkloads(manifests, notes);
+  const found = runningWorkloads(manifests, notes);
+  const managers = shareManagersOf(found, manifests);
+  const all = [...new Set(found).difference(new Set(managers.values()))];
   checkSize(all.map(({ workload }) => workload));
   const running = all.flatMap(({ workload, pods }) => {
     const places = eligibleNodes(workload, pods.find(({ spec }) => spec)?.spec, nodes, notes);
@@ -86,6 +91,8 @@ export function applicationsOf(
   );
   const drivers = new CsiDrivers(manifests, [...index.workloads, ...stopped]);
   const nodesByName = new Map<string | undefined, KubernetesNode>(nodes.map((node) => [node.name, node]));
+  const sealed = sealedWorkloads(index.workloads, manifests);
+  addNoteOnObjects(notes, "sealed-vaults", [...sealed]);
   const workloads = running.map(({ workload, pods, places }, id): InventoryWorkload => {
     const template = workload.spec.template.spec;
     const specs = pods.flatMap(({ spec }) => spec ?? []);
@@ -138,14 +145,25 @@ export function applicationsOf(
       budget: budgets.get(id),
       real: realOf(workload),
       storeGuess: notes.keepsLiveState ? unconfirmedDataStoreHint(workload, servicesOf[id]) : undefined,
+      shareManager:
+        storage?.volume.onNodes?.software === "longhorn" &&
+        storage.volume.scope !== "node" &&
+        !storage.volume.isExclusive
+          ? nodesByName.get(managers.get(workload)?.pods[0].spec?.nodeName)
+          : undefined,
       settings: {
         ...timesOf(template, specs[0]),
+        // `whatif` knows no time for the person, and reports the note as an unknown.
+        ...(sealed.has(workload) && !notes.keepsLiveState && { start: RESPONDER_TIMES.operator.value }),
         ...updateSettingsOf(workload, notes),
         runs: workload.kind === "DaemonSet" ? undefined : softwareKindOf(workload, servicesOf[id]),
       },
     };
   });
-  const withRacks = placeInRacks(running, workloads, notes);
+  const withRacks = placeInRacks(running, workloads, notes).map((each, id) => ({
+    ...each,
+    hasBudget: budgets.has(id),
+  }));
   return {
     workloads,
     rook: rookClustersIn(manifests),

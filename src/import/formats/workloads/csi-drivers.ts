@@ -13,6 +13,7 @@ const CSI_DRIVER = z.object({
 
 /** Matches the name and the image of the standard sidecar that calls a driver's attach step. */
 const ATTACHER = /(csi|external)-attacher|^attacher$/;
+const REGISTRAR = /registrar/;
 const PROVISIONER = /(csi|external)-provisioner/;
 /** The words in a driver's name that do not tell it from other drivers. */
 const COMMON_WORDS = new Set(
@@ -77,6 +78,15 @@ export class CsiDrivers {
     const own = all.filter(([, drivers]) => drivers.includes(driver));
     const likely = own.length > 0 ? own : all.filter(([, drivers]) => drivers.length === 0);
     return likely.map(([workload]) => workload);
+  }
+
+  /** Returns the DaemonSets that register `driver` on their nodes. */
+  nodePluginsOf(driver: string): WorkloadManifest[] {
+    return this.#nodePlugins.filter(
+      (plugin) =>
+        containersOf(plugin).some((each) => REGISTRAR.test(`${each.name} ${each.image}`)) &&
+        settingsOf(plugin).includes(driver),
+    );
   }
 
   #likeliestDrivers(controller: WorkloadManifest, drivers: readonly string[]): string[] {

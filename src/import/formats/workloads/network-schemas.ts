@@ -31,11 +31,19 @@ export const SERVICE = z.object({
           targetPort: z.union([z.number(), textOrEmpty]),
         }),
       ).catch([]),
+      clusterIP: textOrEmpty.optional(),
+      clusterIPs: z.array(textOrEmpty).optional().catch(undefined),
+      externalIPs: z.array(textOrEmpty).optional().catch(undefined),
+      loadBalancerIP: textOrEmpty.optional(),
       externalName: textOrEmpty,
       externalTrafficPolicy: textOrEmpty,
       internalTrafficPolicy: textOrEmpty,
     }),
   ),
+  status: z
+    .object({ loadBalancer: z.object({ ingress: optionalList(z.object({ ip: textOrEmpty })) }) })
+    .optional()
+    .catch(undefined),
 });
 
 export const CONFIG_MAP = z.object({ metadata: METADATA, data: z.record(z.string(), textOrEmpty).catch({}) });

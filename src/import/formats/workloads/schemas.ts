@@ -118,9 +118,11 @@ export const PERSISTENT_VOLUME_SOURCE_KINDS = [
   "gcePersistentDisk",
 ] as const;
 const VOLUME_SOURCE = missingOrNull(z.object({ readOnly: READ_ONLY }).catch({ readOnly: false }));
+/** It keeps the other fields, because `volume-sources.ts` finds the server among them. */
+const INLINE_SOURCE = missingOrNull(z.looseObject({ readOnly: READ_ONLY }).catch({ readOnly: false }));
 const INLINE_VOLUMES = Object.fromEntries(
-  PERSISTENT_VOLUME_SOURCE_KINDS.map((key) => [key, VOLUME_SOURCE]),
-) as Record<(typeof PERSISTENT_VOLUME_SOURCE_KINDS)[number], typeof VOLUME_SOURCE>;
+  PERSISTENT_VOLUME_SOURCE_KINDS.map((key) => [key, INLINE_SOURCE]),
+) as Record<(typeof PERSISTENT_VOLUME_SOURCE_KINDS)[number], typeof INLINE_SOURCE>;
 
 const NODE_SELECTOR = missingOrNull(z.object({ nodeSelectorTerms: optionalList(NODE_SELECTOR_TERM) }));
 

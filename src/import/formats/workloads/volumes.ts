@@ -1,7 +1,9 @@
 /** Derives the storage of a workload from its claims, their PersistentVolumes and their StorageClasses. */
 
+import { type RawMap, valueAt } from "../../../scenario/paths.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
+import { objectOrEmpty } from "../../../text/json/values.ts";
 import {
   type CephPool,
   type InventoryVolume,
@@ -11,6 +13,7 @@ import {
 import { maxOf } from "../../inventory.ts";
 import type { KubernetesNode } from "../../node.ts";
 import { addNote } from "../../notes/add.ts";
+import type { StorageSource } from "../../storage-source.ts";
 import { HOSTNAME_LABEL, matchesAnyNodeSelectorTerm } from "../kubernetes-selectors.ts";
 import { labelsOfNode } from "./eligible-nodes.ts";
 import type { Manifests } from "./manifests.ts";
@@ -18,6 +21,7 @@ import {
   createObjectFinder,
   displayNameOf,
   type NamedObject,
+  namespacedKeyOf,
   namespaceOf,
   replicaCountOf,
   type WorkloadNoteRecorder,
@@ -27,9 +31,12 @@ import {
   type CephParameters,
   type ClaimManifest,
   DEFAULT_STORAGE_CLASS_ANNOTATION,
+  PERSISTENT_VOLUME_SOURCE_KINDS,
+  type StorageClassManifest,
   type VolumeManifest,
   type WorkloadManifest,
 } from "./schemas.ts";
+import { volumeSourceOf } from "./volume-sources.ts";
 
 /** Matches the provisioners, and the usual class names, of volumes on a node's own disks. */
 const LOCAL =
@@ -61,6 +68,7 @@ export interface ClaimFacts {
   readonly onNodes: VolumeProtection | undefined;
   /** True if neither a volume nor a class says what provides the claim. */
   readonly isUnresolved?: boolean;
+  readonly source: StorageSource;
   readonly scope: InventoryVolume["scope"] | "unknown";
   /** The nodes that can attach the volume, if its PersistentVolume restricts them. */
   readonly nodes?: readonly KubernetesNode[];
@@ -71,7 +79,11 @@ export interface ClaimFacts {
   readonly unreachable?: "certainly" | "possibly";
 }
 
+const MODELED: StorageSource = { kind: "modeled" };
+const MANAGED: StorageSource = { kind: "managed" };
+
 const HOST_PATH: ClaimFacts = {
+  source: MODELED,
   size: 0,
   isExclusive: true,
   isOnCeph: false,
@@ -98,6 +110,32 @@ function combinedProtection(claims: readonly VolumeProtection[]): VolumeProtecti
   return { software: "ceph", pools: [...new Set(same.flatMap(({ pools = [] }) => pools))] };
 }
 
+/** Returns the persistent volumes that a pod defines by itself, without a claim. */
+function inlineVolumesOf({ spec }: WorkloadManifest): ClaimFacts[] {
+  return spec.template.spec.volumes.flatMap((volume) => {
+    const source = PERSISTENT_VOLUME_SOURCE_KINDS.some((kind) => volume[kind]) && volumeSourceOf(volume);
+    // The data of an inline CSI volume ends with its pod, unless the volume names a server.
+    if (!source || ((volume.csi ?? volume.flexVolume) && source.kind !== "server")) return [];
+    return { size: 0, isExclusive: false, isOnCeph: false, onNodes: undefined, scope: "cluster", source };
+  });
+}
+
+/** Returns the reach of a claim whose volume the exports lack. `name` is that of its driver or class. */
+function scopeOfClass(
+  storageClass: StorageClassManifest | undefined,
+  name: string | undefined,
+  mayBeLocal: boolean,
+): ClaimFacts["scope"] {
+  if (LOCAL.test(name ?? "")) return "node";
+  const keys = storageClass?.allowedTopologies.flatMap((term) => term.matchLabelExpressions) ?? [];
+  if (ZONAL.test(name ?? "") || keys.some(({ key }) => ZONE_KEY.test(key))) return "zone";
+  return mayBeLocal ? "unknown" : "cluster";
+}
+
+export function distinctSourcesOf(claims: readonly ClaimFacts[]): StorageSource[] {
+  return [...new Map(claims.map(({ source }) => [JSON.stringify(source), source])).values()];
+}
+
 export class WorkloadStorageResolver {
   readonly #manifests: Manifests;
   readonly #nodes: readonly KubernetesNode[];
@@ -111,6 +149,8 @@ export class WorkloadStorageResolver {
   readonly #mounted = new Set<string>();
   /** The Ceph pools that each set of parameters selects. */
   readonly #pools = new Map<string, CephPool[]>();
+
+  readonly #sources = new Map<VolumeManifest | StorageClassManifest | undefined, StorageSource>();
 
   constructor(manifests: Manifests, nodes: readonly KubernetesNode[], notes: WorkloadNoteRecorder) {
     this.#manifests = manifests;
@@ -128,7 +168,11 @@ export class WorkloadStorageResolver {
       ({ persistentVolumeClaim: claim }) => claim?.claimName ?? [],
     );
     const { claimsOfReplicas = [] } = workload;
-    if (!isOnHost && mounted.length + volumeClaimTemplates.length + claimsOfReplicas.flat().length === 0)
+    const inline = inlineVolumesOf(workload);
+    if (
+      !isOnHost &&
+      inline.length + mounted.length + volumeClaimTemplates.length + claimsOfReplicas.flat().length === 0
+    )
       return undefined;
     const common = mounted.map((name) => {
       const key = `${namespaceOf(workload.metadata)}/${name}`;
@@ -138,6 +182,7 @@ export class WorkloadStorageResolver {
     });
     const replicas = Array.from({ length: replicaCountOf(workload) }, (_, i) => [
       ...common,
+      ...inline,
       ...(isOnHost ? [HOST_PATH] : []),
       ...(claimsOfReplicas[i] ?? []).map((name) => this.factsOf(workload, name)),
       ...volumeClaimTemplates.map((claim) =>
@@ -167,6 +212,7 @@ export class WorkloadStorageResolver {
         isOnCeph: all.some(({ isOnCeph }) => isOnCeph),
         onNodes: combinedProtection(all.flatMap(({ onNodes }) => onNodes ?? [])),
         isUnresolved: all.some(({ isUnresolved }) => isUnresolved),
+        sources: distinctSourcesOf(all),
         size: maxOf(replicas, (claims) => sumBy(claims, ({ size }) => size)),
       },
       nodes: replicas.map((claims) => {
@@ -211,7 +257,7 @@ export class WorkloadStorageResolver {
             software,
             pools: this.#poolsOf(parametersOfVolume(parameters, volume?.spec.csi?.volumeAttributes)),
           }
-        : { software, copies: parameters?.numberOfReplicas };
+        : { software, copies: this.#longhornCopiesOf(volume) ?? parameters?.numberOfReplicas };
     const onNodes = isOnNodes ? protectionOf() : undefined;
     const facts = {
       size: claim?.spec?.resources?.requests?.storage ?? 0,
@@ -227,12 +273,30 @@ export class WorkloadStorageResolver {
       driver,
       isSingleNode: modes.length > 0 && !modes.some((mode) => mode.endsWith("Many")),
     };
-    if (volume !== undefined) return { ...facts, ...this.#reachOf(volume) };
-    if (LOCAL.test(driver ?? className ?? "")) return { ...facts, scope: "node" };
-    const keys = storageClass?.allowedTopologies.flatMap((term) => term.matchLabelExpressions) ?? [];
-    if (ZONAL.test(driver ?? "") || keys.some(({ key }) => ZONE_KEY.test(key)))
-      return { ...facts, scope: "zone" };
-    return { ...facts, scope: isExclusive && !isOnNodes ? "unknown" : "cluster" };
+    const reach = volume
+      ? this.#reachOf(volume)
+      : { scope: scopeOfClass(storageClass, driver ?? className, isExclusive && !isOnNodes) };
+    const source = isOnNodes || reach.scope === "node" ? MODELED : this.#sourceOf(volume, storageClass);
+    const isZonal = reach.scope === "zone" && (source.kind === "array" || source.kind === "hypervisor");
+    return { ...facts, ...reach, source: isZonal ? MANAGED : source };
+  }
+
+  #sourceOf(volume?: VolumeManifest, storageClass?: StorageClassManifest): StorageSource {
+    return this.#sources.getOrInsertComputed(volume ?? storageClass, () => {
+      const spec = volume && objectOrEmpty(this.#rawOf("PersistentVolume", volume)?.spec);
+      return volumeSourceOf(spec, storageClass && this.#rawOf("StorageClass", storageClass)) ?? MANAGED;
+    });
+  }
+
+  /** A volume keeps the copies with which it was created, even if its class has changed. */
+  #longhornCopiesOf(volume: VolumeManifest | undefined): number | undefined {
+    const path = ["spec", "csi", "volumeAttributes", "numberOfReplicas"];
+    const copies = Number(volume && valueAt(this.#rawOf("PersistentVolume", volume), path));
+    return Number.isInteger(copies) && copies >= 1 ? copies : undefined;
+  }
+
+  #rawOf(kind: string, { metadata }: NamedObject): RawMap | undefined {
+    return this.#manifests.rawOf(kind).get(namespacedKeyOf(metadata));
   }
 
   #poolsOf(parameters: CephParameters): CephPool[] {

@@ -1,10 +1,19 @@
 /** Checks the claims of pods: whether they are being deleted, and whether other nodes can attach them. */
+
 import { z } from "zod";
 import { valueAt } from "../../../scenario/paths.ts";
 import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import { optionalList } from "../../formats/kubernetes.ts";
+import type { CsiDrivers } from "../../formats/workloads/csi-drivers.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
-import { METADATA, missingOrNull, optionalCount } from "../../formats/workloads/schemas.ts";
+import { isPodReady } from "../../formats/workloads/pods.ts";
+import {
+  METADATA,
+  missingOrNull,
+  optionalCount,
+  type PodManifest,
+  type WorkloadManifest,
+} from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 const NAMES_MAX = 3;
@@ -72,10 +81,11 @@ export function checkLostVolumes(cluster: LiveCluster): void {
 }
 
 /**
- * Finds the nodes that lack the CSI driver of a pod's volume. The scheduler does not check this, so the pod
- * can get stuck there.
+ * Finds the nodes that lack the CSI driver of a pod's volume, or whose node plugin is not ready. The scheduler
+ * does not check this, so the pod can get stuck there.
  */
-export function checkCsiDriversOnNodes(cluster: LiveCluster): void {
+export function checkCsiDriversOnNodes(cluster: LiveCluster, csi: CsiDrivers): void {
+  const unreadyByDriver = new Map<string, Set<string | undefined>>();
   const drivers = attachLimitsOf(cluster.manifests);
   for (const live of cluster.movablePods)
     for (const { csiDriver } of cluster.claimsOf(live.pod).values()) {
@@ -83,13 +93,30 @@ export function checkCsiDriversOnNodes(cluster: LiveCluster): void {
       const allowed = cluster.draft.model.instances[live.replica].variant?.workload?.allowed;
       const names = [...cluster.nodes].flatMap(([{ name }, host]) => (allowed?.[host] ? name : []));
       if (names.some((name) => !drivers.has(name))) cluster.missingInputs.add("attach-limits");
-      const lacking = names.filter((name) => drivers.get(name)?.has(csiDriver) === false);
-      const text = `A pod of ${live.imported.label} may go to ${formatAbridgedNameList(lacking, NAMES_MAX, " or ")}, where the CSI driver ${csiDriver} is not registered.`;
-      if (lacking.length > 0) cluster.doubt([live], "attach-limits", text);
+      const unready = unreadyByDriver.getOrInsertComputed(csiDriver, () =>
+        nodesWithUnreadyPlugin(cluster, csi.nodePluginsOf(csiDriver)),
+      );
       const own = live.pod.spec?.nodeName ?? "";
-      if (drivers.get(own)?.has(csiDriver) && names.every((name) => name === own || lacking.includes(name)))
+      const lacking = names.filter(
+        (name) => drivers.get(name)?.has(csiDriver) === false || unready.has(name),
+      );
+      if (lacking.length === 0) continue;
+      const state = lacking.some((name) => unready.has(name)) ? "ready" : "registered";
+      const text = `A pod of ${live.imported.label} may go to ${formatAbridgedNameList(lacking, NAMES_MAX, " or ")}, where the CSI driver ${csiDriver} is not ${state}.`;
+      cluster.doubt([live], "attach-limits", text);
+      const isCertain = drivers.get(own)?.has(csiDriver) || state === "ready";
+      if (isCertain && names.every((name) => name === own || lacking.includes(name)))
         keepOff(cluster, live, lacking);
     }
+}
+
+function nodesWithUnreadyPlugin(
+  { pods }: LiveCluster,
+  plugins: readonly WorkloadManifest[],
+): Set<string | undefined> {
+  const own = pods.flatMap(({ workload, pod }) => (plugins.includes(workload) ? pod : []));
+  const nodesOf = (some: readonly PodManifest[]) => new Set(some.map(({ spec }) => spec?.nodeName));
+  return nodesOf(own).difference(nodesOf(own.filter(isPodReady)));
 }
 
 function keepOff(cluster: LiveCluster, live: LivePod, names: readonly string[]): void {

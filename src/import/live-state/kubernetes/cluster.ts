@@ -70,7 +70,7 @@ export function addKubernetesLiveState(
 
   markUnevictablePods(cluster);
   checkNamespaceSelectors(cluster);
-  checkCsiDriversOnNodes(cluster);
+  checkCsiDriversOnNodes(cluster, applications.drivers);
   checkVolumeControllers(cluster, applications);
   recordLonghornLastReplicaRisks(cluster, written.source.hypervisors !== undefined);
   const { ceph = [] } = written.source;

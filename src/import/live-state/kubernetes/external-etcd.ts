@@ -38,7 +38,7 @@ export function assumeStackedEtcd(
 }
 
 /** Replaces the members of the API's quorum with components that never fail. */
-function withExternalEtcd(site: LiveSite, api: number): LiveSite {
+export function withExternalEtcd(site: LiveSite, api: number): LiveSite {
   const domains = [...site.model.domains];
   const quorums = [...site.model.quorums];
   const services = [...site.model.services];

@@ -4,16 +4,14 @@
  */
 
 import type { HostLossLimit } from "../../../analysis/whatif/site.ts";
-import { valueAt } from "../../../scenario/paths.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
+import { LONGHORN_COPIES } from "../../applications.ts";
 import { replicaHostLossLimits, replicaHostsByVolume } from "../../formats/workloads/longhorn.ts";
 import { namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import { controllerOf } from "../../formats/workloads/pods.ts";
 import type { ClaimFacts } from "../../formats/workloads/volumes.ts";
 import type { KubernetesNode } from "../../node.ts";
 import type { LiveCluster } from "./live-cluster.ts";
-
-const DEFAULT_COPIES = 3;
 
 /**
  * Records which drains and failures would remove the last replica of a Longhorn volume. If `hasVms` is true,
@@ -51,7 +49,7 @@ export function recordLonghornLastReplicaRisks(cluster: LiveCluster, hasVms: boo
     const replicas = users.map(({ replica }) => replica);
     const reserves = holders
       ? replicaHostLossLimits(subject, metadata.name, holders, nodes, replicas)
-      : assumedReserves(cluster, `The volume ${namespacedKeyOf(metadata)}`, claim, storageNodes);
+      : assumedReserves(`The volume ${namespacedKeyOf(metadata)}`, claim, storageNodes);
     // A volume that no pod uses cannot interrupt a workload, but it can still block a drain.
     for (const reserve of reserves.filter(({ step }) => user !== undefined || step === "drain"))
       draft.reserves.push({
@@ -88,14 +86,11 @@ function recordUnclaimedReplicas(
  * in the exports. Any of the `nodes` may hold its copies.
  */
 function assumedReserves(
-  cluster: LiveCluster,
   subject: string,
-  { volumeName = "", onNodes, nodes: reach = [] }: ClaimFacts,
+  { onNodes, nodes: reach = [] }: ClaimFacts,
   nodes: readonly KubernetesNode[],
 ): HostLossLimit<KubernetesNode>[] {
-  const volume = cluster.rawOf("PersistentVolume", { metadata: { name: volumeName, namespace: undefined } });
-  const stated = Number(valueAt(volume, ["spec", "csi", "volumeAttributes", "numberOfReplicas"]));
-  const copies = stated || (onNodes?.copies ?? DEFAULT_COPIES);
+  const copies = onNodes?.copies ?? LONGHORN_COPIES;
   const reserve = {
     check: "replicas",
     subject,

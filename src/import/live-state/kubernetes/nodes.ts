@@ -127,7 +127,11 @@ function checkUnmodeled(
   modeled: ReadonlyMap<PodManifest, PodRequests>,
 ): void {
   for (const pod of pods) {
-    if (modeled.has(pod) || isPodOfVm(pod) || /^(Node|DaemonSet)$/.test(controllerOf(pod)?.kind ?? ""))
+    if (
+      modeled.has(pod) ||
+      isPodOfVm(pod) ||
+      /^(Node|DaemonSet|ShareManager)$/.test(controllerOf(pod)?.kind ?? "")
+    )
       continue;
     const why = pod.metadata.deletionTimestamp
       ? "is terminating, and may be stuck"

@@ -18,14 +18,22 @@ export function addReportedServices(
 ): (pod: LivePod) => number[] {
   const memberships: { id: number; index: number }[] = [];
   for (const service of services) {
-    const { members, isPart, namespace, quorumGuess } = service;
+    const { members, isPart, namespace, quorumGuess, isReplicationUnknown } = service;
     const index = draft.serviceNamed(proposals.nameOf(service));
     const isTransient = members.length > 0 && members.every((id) => running[id].workload.transient);
     if (index < 0 || isPart || isTransient) continue;
     const name = `${namespace}/${service.name}`;
     draft.services.set(index, name);
     memberships.push(...members.map((id) => ({ id, index })));
-    if (quorumGuess !== undefined)
+    if (isReplicationUnknown)
+      draft.assumptions.push({
+        check: "services",
+        unless: `one replica of ${name} suffices. If so, add --ignore unknown-replication`,
+        hasRemedy: true,
+        waiver: "unknown-replication",
+        lift: (site) => withAnyReplica(site, index),
+      });
+    else if (quorumGuess !== undefined)
       draft.assumptions.push({
         check: "services",
         unless: `${name} is no quorum, which only ${quorumGuess} suggests`,

@@ -2,6 +2,7 @@
  * Adds the live state of static pods, mainly those of the control plane. The imported scenario assumes that
  * they are healthy.
  */
+
 import { KUBERNETES_NEEDS } from "../../../catalog/operations.ts";
 import type { ComponentRef } from "../../../model/services.ts";
 import { transitiveDependencies } from "../../../model/structure/terms.ts";
@@ -15,6 +16,11 @@ import type { KubernetesNode } from "../../node.ts";
 import { assumeApiIsInitiallyUp } from "./answering-api.ts";
 import { assumeStackedEtcd } from "./external-etcd.ts";
 import type { LiveCluster } from "./live-cluster.ts";
+import {
+  addDatastoreReadings,
+  doubtUnlabeledMembers,
+  limitUnlistedControlPlane,
+} from "./unlocated-voters.ts";
 
 /** Matches the name of etcd's static pod in kubeadm, RKE2, OpenShift and kOps clusters. */
 const ETCD = /^etcd(-member|-manager-main)?$/;
@@ -29,12 +35,19 @@ type StaticPods = ReadonlyMap<string | undefined, PodManifest>;
 export function addStaticPodLiveState(cluster: LiveCluster): void {
   const { draft, index } = cluster;
   const { management } = draft.model.clusters[index];
-  if (management < 0) return;
   const pods = cluster.manifests.pods.filter(
     (pod) => controllerOf(pod)?.kind === "Node" && !isInstaller(pod),
   );
   const programs = groupByKey(pods, ({ metadata, spec }) => metadata.name.replace(`-${spec?.nodeName}`, ""));
-  if (!programs.some(([name]) => ETCD.test(name))) {
+  doubtUnlabeledMembers(
+    cluster,
+    programs.flatMap(([name, same]) => (ETCD.test(name) ? same : [])),
+  );
+  if (management < 0) {
+    limitUnlistedControlPlane(cluster);
+    return;
+  }
+  if (!programs.some(([name]) => ETCD.test(name)) && !addDatastoreReadings(cluster, management)) {
     cluster.missingInputs.add("quorum");
     assumeStackedEtcd(cluster, management, new Map(programs).get("kube-apiserver") ?? []);
   }

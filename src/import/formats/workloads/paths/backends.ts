@@ -28,7 +28,7 @@ import { podsOfReplicas } from "../pods.ts";
 import type { WorkloadManifest } from "../schemas.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
 import type { ServiceAddress } from "./calls.ts";
-import { quorumEvidenceOf } from "./products.ts";
+import { hasDataStoreImage, quorumEvidenceOf } from "./products.ts";
 
 /**
  * Matches the labels that a controller sets on individual pods, such as a role. They are absent from the pod
@@ -46,6 +46,7 @@ export class CallBackendResolver {
   readonly services: InventoryService[] = [];
   /** The services that stand for operator-managed databases and other clusters. */
   readonly clusters = new Set<InventoryService>();
+  readonly #running: readonly RunningWorkload[];
   readonly #index: WorkloadIndex;
   readonly #notes: WorkloadNoteRecorder;
   /**
@@ -59,6 +60,7 @@ export class CallBackendResolver {
   readonly #named: (name: string, namespace?: string) => (NamedObject & { id: number })[];
 
   constructor(running: readonly RunningWorkload[], index: WorkloadIndex, notes: WorkloadNoteRecorder) {
+    this.#running = running;
     this.#index = index;
     this.#notes = notes;
     this.#named = createObjectFinder(index.workloads.map(({ metadata }, id) => ({ metadata, id })));
@@ -212,17 +214,28 @@ export class CallBackendResolver {
     const count = sumBy(workloads, replicaCountOf);
     const evidence = workloads.map(quorumEvidenceOf);
     const isQuorum = count > 1 && evidence.every(Boolean);
+    const isStateful = !isQuorum && workloads.every(isStatefulWithoutOperator);
+    // Each replica of unrecognized software may hold a shard, unless a budget says that some can be spared.
+    const mayBeShards =
+      isStateful &&
+      count > 1 &&
+      !workloads.some(hasDataStoreImage) &&
+      !ids.some((id) => this.#running[id].hasBudget);
     // Three or more stateful replicas usually vote or hold shards, so one of them is not taken to suffice.
-    const mayVote = count > 2 && workloads.every(isStatefulWithoutOperator);
-    const needed = isQuorum || mayVote ? majoritySize(count) : 1;
-    const guess = mayVote ? "its StatefulSet" : undefined;
+    const mayVote = isStateful && count > 2;
+    const needed = mayBeShards ? count : isQuorum || mayVote ? majoritySize(count) : 1;
     const service = this.add(object, ids, {
       needsAny: needed === 1,
-      quorumGuess: isQuorum ? evidence.find((each) => each?.guess)?.guess : guess,
+      quorumGuess: isQuorum ? evidence.find((each) => each?.guess)?.guess : undefined,
+      isReplicationUnknown: mayBeShards || mayVote,
       define: ({ podsOf }) => ({ needs: `${needed} of ${podsOf(ids)}` }),
     });
-    if (isQuorum) addNoteOnObjects(this.#notes, "assumed-quorums", [object], { services: [service] });
-    else if (mayVote) addNoteOnObjects(this.#notes, "unknown-replication", [object], { services: [service] });
+    const note = isQuorum
+      ? "assumed-quorums"
+      : mayBeShards
+        ? "assumed-shards"
+        : mayVote && "unknown-replication";
+    if (note) addNoteOnObjects(this.#notes, note, [object], { services: [service] });
     return service;
   }
 }

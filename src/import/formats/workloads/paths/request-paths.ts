@@ -3,11 +3,17 @@
  * pass through.
  */
 
-import type { InventoryApplications, InventoryService, ObservedCall } from "../../../applications.ts";
+import type {
+  InventoryApplications,
+  InventoryService,
+  ObservedCall,
+  ServiceEndpoint,
+} from "../../../applications.ts";
 import { addGeneralNote } from "../../../notes/add.ts";
 import type { RunningWorkload } from "../controllers.ts";
 import type { Manifests } from "../manifests.ts";
-import type { WorkloadNoteRecorder } from "../objects.ts";
+import type { ServiceManifest } from "../network-schemas.ts";
+import { namespaceOf, type WorkloadNoteRecorder } from "../objects.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
 import { addAssumedCalls, hasApplicationBackend } from "./assumed-calls.ts";
 import { addInternalDnsCalls } from "./dns.ts";
@@ -49,7 +55,25 @@ export function buildRequestPaths(
     notes,
   );
   if (notes.keepsLiveState) addInternalDnsCalls(graph, index, [...webhooks.values()].flat());
-  return { services, webhooks, serviceOfWorkload: (id) => graph.backends.of([id], index.workloads[id]) };
+  return {
+    services,
+    webhooks,
+    serviceOfWorkload: (id) => graph.backends.of([id], index.workloads[id]),
+    endpoints: manifests.services.map((service) => endpointOf(service, graph)),
+  };
+}
+
+function endpointOf(service: ServiceManifest, graph: ServiceGraph): ServiceEndpoint {
+  const { metadata, spec, status } = service;
+  const balanced = status?.loadBalancer.ingress.map(({ ip }) => ip);
+  const addresses = [spec?.clusterIP, spec?.clusterIPs, spec?.externalIPs, spec?.loadBalancerIP, balanced];
+  return {
+    name: metadata.name,
+    namespace: namespaceOf(metadata),
+    clusterIp: spec?.clusterIP,
+    addresses: addresses.flat().flatMap((address) => address || []),
+    workloads: () => graph.backends.behind(service),
+  };
 }
 
 /**
