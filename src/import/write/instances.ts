@@ -239,7 +239,6 @@ function groupOf(
       (open.length > 1 &&
         (hosts !== undefined ||
           first.settings.migration === "none" ||
-          first.settings.recovery !== undefined ||
           resources.storage.of(first.vm) === "local")),
   });
   const within = resources.open.filter((group) =>

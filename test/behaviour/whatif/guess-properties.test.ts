@@ -164,8 +164,8 @@ ciTest.each(PLATFORMS)(
       const drill = await drillOf(files);
       for (const { step, name, verdict } of await answersOf(files, {})) {
         if (step !== "failure" || verdict !== "safe") continue;
-        // The share of working nodes is a service of the estate alone.
-        const { "kubernetes-workers": _, ...downtimes } = drill(name);
+        // Only the estate has a service for the share of working nodes, and assumes a vCenter that no export lists.
+        const { "kubernetes-workers": _, "management-plane": __, ...downtimes } = drill(name);
         expect(Math.max(...Object.values(downtimes)), `seed ${seed}, ${name}`).toBeLessThanOrEqual(TOLERATE);
         drills++;
       }
