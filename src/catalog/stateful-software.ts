@@ -58,6 +58,7 @@ const STORE_PORTS: ReadonlySet<number> = new Set([
   ...[6333, 7700, 8108, 8983, 9200, 9300, 19530], // Search engines
   ...[1883, 4150, 4222, 5671, 5672, 6650, 8883, 9092, 11300, 61613, 61616], // Brokers
   ...[2181, 2379], // ZooKeeper and etcd
+  ...[445, 2049, 3260], // Servers of SMB, NFS and iSCSI
 ]);
 
 /**

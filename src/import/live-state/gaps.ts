@@ -10,8 +10,9 @@ export function addNoteEffects(draft: LiveSiteDraft, notes: readonly ImportNote[
   for (const note of notes) {
     const { verdict } = note;
     if (typeof verdict === "string") continue;
-    if ("premise" in verdict) draft.premises.add(PREMISES[verdict.premise]);
-    else if (verdict.touches === "callees") addUnseenCalls(draft, note, verdict);
+    if (verdict.premise !== undefined) draft.premises.add(PREMISES[verdict.premise]);
+    if (!("touches" in verdict)) continue;
+    if (verdict.touches === "callees") addUnseenCalls(draft, note, verdict);
     else for (const gap of gapsOf(draft, note, verdict)) draft.gaps.push(gap);
   }
 }

@@ -137,7 +137,7 @@ export const LOCATION_NOTES = {
     objects: "none",
     affects: ["estimate"],
     verdict: "both readings",
-    text: () => "The exports describe no storage arrays, so these never fail.",
+    text: () => "The exports describe no storage arrays, so their hardware never fails.",
     remedy: 'Add them under "domains", and connect the hosts to them.',
     key: "domains.array",
   },

@@ -171,7 +171,7 @@ export const NODE_NOTES = {
     kind: "assumed",
     objects: "node",
     affects: ["estimate"],
-    verdict: { touches: "locations", step: "failure", isWaivable: true },
+    verdict: { touches: "locations", step: "failure", isWaivable: true, premise: "database" },
     text: (subject) =>
       `The API servers on ${subject} use an external database, whose location and failures are not modeled.`,
     remedy: 'Add the database to "needs" of the API.',

@@ -15,6 +15,7 @@ export const PREMISES = {
   omitted: "what the exports omit keeps working",
   witnesses: "each witness is where the import assumes",
   voters: "the unlisted control plane has at least three voters",
+  database: "the external database of the control plane is on none of the lost machines",
   mirroring: "vSAN mirrors every VM",
   unused: "the settings that the import does not use have no effect",
   joins: "names and folders join the exports correctly",
@@ -36,6 +37,8 @@ export interface UnknownEffect {
   readonly step?: "failure";
   /** True if no export can close the gap, so that the answer offers `--ignore` with the gap's name. */
   readonly isWaivable?: true;
+  /** What the verdicts of the other questions rest on. */
+  readonly premise?: keyof typeof PREMISES;
 }
 
 export type VerdictEffect =

@@ -171,6 +171,15 @@ export const WORKLOAD_NOTES = {
     remedy: 'Add the output of "kubectl get pvc -A -o json".',
     key: "storage",
   },
+  "host-paths": {
+    kind: "assumed",
+    objects: "workload",
+    affects: ["estimate"],
+    verdict: { touches: "objects", isWaivable: true },
+    text: (subject) => `A writable host path of ${subject} is taken to hold no data that a new pod needs.`,
+    remedy: 'If it does, set "storage: local".',
+    key: "storage",
+  },
   "sealed-vaults": {
     kind: "check",
     objects: "workload",

@@ -75,6 +75,35 @@ describe("a volume that a pod serves", () => {
     },
   );
 
+  const onHostPath = (name, mountPath, ports = []) =>
+    running(name, ["n1"], {
+      containers: [{ ports, volumeMounts: [{ name: "files", mountPath }] }],
+      volumes: [{ name: "files", hostPath: { path: "/srv" } }],
+    });
+
+  test.each([
+    ["/export", []],
+    ["/shares", [{ containerPort: 2049 }]],
+  ])("cannot move with its server, if that mounts a host path at %s", async (path, ports) => {
+    const files = cluster([
+      ...wiki(nfs("10.96.7.7")),
+      ...onHostPath("filer", path, ports),
+      filerPod("n1").at(-1),
+    ]);
+    expectAnswer(await ask(files, { fail: ["n1"], tolerate: HOUR }), "unsafe", "default/wiki stays down");
+    expect((await drill(files, "n1")).wiki).toBeGreaterThanOrEqual(WHOLE);
+  });
+
+  test("is in doubt if any other pod writes to a host path", async () => {
+    const question = { drain: ["n1"], tolerate: HOUR };
+    expectAnswer(
+      await ask(cluster(onHostPath("app", "/uploads")), question),
+      "unknown",
+      "--ignore host-paths",
+    );
+    expectAnswer(await ask(cluster(onHostPath("app", "/var/log/app")), question), "safe");
+  });
+
   test("can be mounted by its own server", async () => {
     const [exposed] = filerPod("n1").slice(-1);
     const { checks } = await imported(cluster([...client("filer", ["n1"], nfs("10.96.7.7")), exposed]));

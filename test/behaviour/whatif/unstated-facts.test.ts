@@ -109,6 +109,8 @@ describe("Vault", () => {
     ["no seal", site(RAFT), true],
     ["Shamir's seal", site(`${RAFT}seal "shamir" {}`), true],
     ["a seal in a comment", site(`${RAFT}# seal "awskms" {}`), true],
+    ["a seal in a block comment", site(`${RAFT}/*\nseal "awskms" {}\n*/`), true],
+    ["a disabled seal", site(`${RAFT}seal "awskms" {\n  disabled = "true"\n}`), true],
     ["a seal in HCL", site(`${RAFT}seal "transit" {}`), false],
     ["a seal in JSON", site('{"seal": [{"awskms": {}}]}'), false],
     ["a seal in its environment", site(RAFT, { env: [{ name: "VAULT_SEAL_TYPE", value: "awskms" }] }), false],

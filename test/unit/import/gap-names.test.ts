@@ -79,9 +79,8 @@ test("a constraint that is only preferred cannot change a drain", () => {
 // A premise lets a verdict be safe without evidence, so a new one needs a decision.
 test("a safe verdict rests on these premises alone", () => {
   const used = Object.values(NOTE_CATALOG).flatMap(({ verdict }) => verdict.premise ?? []);
-  const expected = "addresses calls joins mirroring omitted replicas supplies unused voters witnesses".split(
-    " ",
-  );
+  const expected =
+    "addresses calls database joins mirroring omitted replicas supplies unused voters witnesses".split(" ");
   expect([[...new Set(used)].sort(), Object.keys(PREMISES).sort()]).toEqual([expected, expected]);
 });
 
@@ -104,9 +103,9 @@ const UNKNOWN_EFFECTS = {
 
 function effectOf({ verdict }) {
   if (typeof verdict === "string") return verdict;
-  if (verdict.premise) return `premise: ${verdict.premise}`;
-  return [`unknown: ${verdict.touches}`, verdict.step ?? [], verdict.isWaivable ? "waivable" : []]
-    .flat()
+  const { touches, step, isWaivable, premise } = verdict;
+  return [touches && `unknown: ${touches}`, step, isWaivable && "waivable", premise && `premise: ${premise}`]
+    .filter(Boolean)
     .join(", ");
 }
 

@@ -35,7 +35,13 @@ import { rookClustersIn } from "./rook-daemons.ts";
 import type { PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
 import { sealedWorkloads } from "./sealed.ts";
 import { shareManagersOf } from "./share-managers.ts";
-import { keepsDataOnHost, servicesByWorkload, softwareKindOf, unconfirmedDataStoreHint } from "./software.ts";
+import {
+  keepsDataOnHost,
+  mayKeepDataOnHost,
+  servicesByWorkload,
+  softwareKindOf,
+  unconfirmedDataStoreHint,
+} from "./software.ts";
 import { type WorkloadStorage, WorkloadStorageResolver } from "./volumes.ts";
 import { WorkloadIndex } from "./workload-index.ts";
 
@@ -98,6 +104,8 @@ export function applicationsOf(
     const specs = pods.flatMap(({ spec }) => spec ?? []);
     const storage = volumes.of(workload, keepsDataOnHost(workload, servicesOf[id]));
     const { eligible: schedulable, tainted } = places;
+    if (storage?.volume.scope !== "node" && schedulable.length > 1 && mayKeepDataOnHost(workload))
+      addNoteOnObjects(notes, "host-paths", [workload]);
     const eligible = withinReach(schedulable, storage);
     const nodeNames = podsOfReplicas(workload, pods).map((pod) => pod?.spec?.nodeName);
     addNote(

@@ -12,7 +12,10 @@ import { shellCommandsOf } from "./software.ts";
 const SERVER = /^(vault(-enterprise)?|openbao(-ubi)?)$/;
 const UNSEALER = /unseal|bank-vaults/;
 /** Matches a stanza in HCL or JSON that delegates the keys to a key management service. */
-const AUTO_SEAL = /^[^#\n]*(?<![\w/])"?seal"?\s*(:\s*[[{\s]*)?"(?!shamir")\w+"/m;
+const AUTO_SEAL = /(?<![\w/])"?seal"?\s*(?::[\s[{]*)?"(?!shamir")\w+"([^}]*)/g;
+const COMMENT = /\/\*[\s\S]*?(\*\/|$)|(#|(?<!:)\/\/).*/g;
+/** A disabled seal only serves a migration to Shamir's keys. */
+const DISABLED = /\bdisabled"?\s*[=:]\s*"?true/;
 
 /** Returns those of `workloads` that show no means of unsealing themselves. */
 export function sealedWorkloads(
@@ -30,7 +33,7 @@ export function sealedWorkloads(
       .flatMap(({ data }) => Object.values(data));
     return (
       variables.some(({ name, value }) => /^(VAULT|BAO)_SEAL_TYPE$/.test(name) && value !== "shamir") ||
-      [...files, ...variables.map(({ value }) => value)].some((text) => AUTO_SEAL.test(text))
+      [...files, ...variables.map(({ value }) => value)].some(hasAutoSeal)
     );
   };
   return new Set(servers.filter((server) => !isAutomatic(server)));
@@ -47,4 +50,9 @@ function isServer(workload: WorkloadManifest): boolean {
 
 function hasUnsealer({ spec }: WorkloadManifest): boolean {
   return spec.template.spec.containers.some(({ name, image }) => UNSEALER.test(`${name} ${image}`));
+}
+
+function hasAutoSeal(configuration: string): boolean {
+  const stanzas = configuration.replace(COMMENT, "").matchAll(AUTO_SEAL);
+  return stanzas.some(([, settings]) => !DISABLED.test(settings));
 }

@@ -22,7 +22,7 @@ const CLIENT_PROGRAM = /^(mysql|mariadb|mongo)$|wait|ready|check|migrat|init|set
 const SCHEDULER_ARGUMENT = /^(--beat|--head|--(with|enable)-scheduler|schedule:(work|run))$/;
 /** Matches the address or the driver of a database that runs inside the program. */
 const EMBEDDED_STORE = /(^|=)(sqlite3?|duckdb|jdbc:(sqlite|h2|hsqldb|derby))([:+]|$)|\.(sqlite3?|duckdb)$/i;
-const DATA_PATH = /data|^\/(var\/lib|bitnami)\/|\/(db|storage)\/?$/;
+const DATA_PATH = /data|^\/(var\/lib|bitnami)\/|\/(db|storage|exports?)\/?$/;
 const SYSTEM_PATH =
   /^\/(host-?)?(sys|proc|dev|run|var\/run)\b|zoneinfo|\/(docker|containerd|kubelet)\b|\.sock$/;
 const AUXILIARY_PATH = /backup|dump|initdb|\/(logs?|conf(ig)?|etc|certs?|tmp)(\/|$)/;
@@ -251,15 +251,9 @@ function keepsData(workload: WorkloadManifest, store: PodContainer): boolean {
  * another node.
  */
 export function keepsDataOnHost(workload: WorkloadManifest, services: readonly ServiceManifest[]): boolean {
-  const { containers, volumes } = workload.spec.template.spec;
-  const onHost = volumes.flatMap(({ name, hostPath }) => (hostPath ? name : []));
-  if (onHost.length === 0 || workload.kind === "DaemonSet") return false;
-  const mounts = containers
-    .flatMap(({ volumeMounts }) => volumeMounts)
-    .filter(
-      ({ readOnly, mountPath }) =>
-        !readOnly && !AUXILIARY_PATH.test(mountPath) && !SYSTEM_PATH.test(mountPath),
-    );
+  const onHost = hostPathNamesOf(workload);
+  if (onHost.length === 0) return false;
+  const mounts = possibleDataMountsOf(workload);
   const isForData = ({ mountPath }: (typeof mounts)[number]): boolean => DATA_PATH.test(mountPath);
   // If the software is not recognized as a store, a mount counts as holding data only if its path suggests
   // so, as /data does.
@@ -267,4 +261,26 @@ export function keepsDataOnHost(workload: WorkloadManifest, services: readonly S
     ? narrowCandidates(mounts, [isForData])
     : mounts.filter(isForData);
   return forData.some(({ name }) => onHost.includes(name));
+}
+
+/** Returns whether a workload can write to a `hostPath` directory that is not for logs or of the system. */
+export function mayKeepDataOnHost(workload: WorkloadManifest): boolean {
+  const onHost = hostPathNamesOf(workload);
+  return onHost.length > 0 && possibleDataMountsOf(workload).some(({ name }) => onHost.includes(name));
+}
+
+/** The pods of a DaemonSet never move, so their host paths do not count. */
+function hostPathNamesOf({ kind, spec }: WorkloadManifest): string[] {
+  return kind === "DaemonSet"
+    ? []
+    : spec.template.spec.volumes.flatMap(({ name, hostPath }) => (hostPath ? name : []));
+}
+
+function possibleDataMountsOf({ spec }: WorkloadManifest): PodContainer["volumeMounts"] {
+  return spec.template.spec.containers
+    .flatMap(({ volumeMounts }) => volumeMounts)
+    .filter(
+      ({ readOnly, mountPath }) =>
+        !readOnly && !AUXILIARY_PATH.test(mountPath) && !SYSTEM_PATH.test(mountPath),
+    );
 }

@@ -39,6 +39,14 @@ export const ERRORS: readonly Advice[] = [
     `${metro("platform: vsphere")}, clusters.inner: {platform: proxmox, hosts: {nested: {count: 3, backedBy: metro/vm}}}`,
     "clusters.inner.hosts: {node: 2, nested: {count: 1, «backedBy»: metro/vm}}",
   ],
+  [
+    "domains.tank: {kind: array, backedBy: nas/filer}, clusters.nas: {platform: vsphere, hosts: {h: 2}, instances: {filer: {storage: tank}}}",
+    "clusters.nas.instances.filer.storage: «local»",
+  ],
+  [
+    "clusters.apps: {platform: kubernetes, hosts: {n: 3}, instances: {wiki: {storage: longhorn, accessMode: ReadWriteMany, shareManager: n}}}",
+    "clusters.apps.instances.wiki.shareManager: n-1 # «name one»",
+  ],
   [ceph("minSize: 4"), `${STORAGE}.ceph.minSize: «3»`],
   [ceph("monitors: 5"), `${STORAGE}.ceph.«monitors: 4»`],
   [metro("platform: vsphere, storage: {vsan: {erasure: 5+2}}"), `${STORAGE}.vsan.erasure: «3+1»`],

@@ -149,7 +149,7 @@ describe("a suggestion keeps the meaning of what was written", () => {
     ["ESX.needs: majority of feed", "write 2 of feed"],
     [
       "PROD.storage: rackk",
-      "expected one of: shared, local, empty, vsan, replicated, array-a, array-b, array",
+      "expected one of: shared, undescribed, local, empty, vsan, replicated, array-a, array-b, array",
     ],
     ["services.shop: 4h", "write {rebuild: 4h}"],
     ["services.shop: true", "write {coldStandby: true}"],
