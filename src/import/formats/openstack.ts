@@ -359,8 +359,6 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
     if (runs && flavor?.Properties?.some(([key, value]) => isUnmodeled(key) && value !== "shared"))
       restricted.push(vm);
   }
-  const fromImages = cluster.vms.filter(({ disk }) => disk !== undefined);
-  addNote(inventory, "assumed-shared-disks", fromImages);
   addNote(inventory, "openstack-vms-not-running", unsettled);
   addNote(inventory, "openstack-host-devices", restricted, { machines: restricted });
   return all;

@@ -2,7 +2,9 @@
  * Resolves each volume and datastore to what provides it: servers of the site, candidates for them, or storage
  * outside its machines. The estate and `whatif` both use the result.
  */
+
 import { reachableFrom } from "../../scenario/compile/reach.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryVolume } from "../applications.ts";
 import type {
   Backing,
@@ -27,6 +29,7 @@ type Provider = ServedStorage | "modeled" | "array" | "managed";
 
 /** Call this after the nodes have been matched to their VMs. */
 export function joinBackings(inventory: Inventory): void {
+  noteDisksFromImages(inventory);
   const resolver = new ProviderResolver(inventory);
   const providers = new Map<Client, Provider[]>();
   const names = new Map<Client, string>();
@@ -50,6 +53,26 @@ export function joinBackings(inventory: Inventory): void {
   for (const { servers, copies } of servedStorageOf(inventory))
     for (const server of inventory.keepsLiveState ? servers : servers.slice(0, copies))
       if ("vm" in server) server.vm.needsOwnGroup = true;
+}
+
+/**
+ * Notes the OpenStack servers without a boot volume, whose disks may be local. An evacuation then rebuilds
+ * them empty, which does no harm to a worker node whose pods keep no data on it.
+ */
+function noteDisksFromImages(inventory: Inventory): void {
+  const withLocalData = new Set(
+    inventory.workloads
+      .values()
+      .flatMap(({ workloads }) =>
+        workloads.flatMap(({ volume, placement }) => (volume?.scope === "node" ? placement : [])),
+      ),
+  );
+  const isReplaceable = ({ node }: Vm): boolean => node?.role === "worker" && !withLocalData.has(node.object);
+  for (const { platform, vms } of inventory.clusters) {
+    const fromImages = platform === "openstack" ? vms.filter(({ disk }) => disk !== undefined) : [];
+    for (const [isHarmless, same] of groupByKey(fromImages, isReplaceable))
+      addNote(inventory, "assumed-shared-disks", same, { isHarmless });
+  }
 }
 
 /** Returns the storage that the site serves to its own VMs and pods. */

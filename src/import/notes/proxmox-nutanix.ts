@@ -136,7 +136,7 @@ export const PROXMOX_NUTANIX_NOTES = {
     kind: "assumed",
     objects: "none",
     affects: ["estimate", "sizing"],
-    verdict: "both readings",
+    verdict: { premise: "addresses" },
     text: () =>
       "Proxmox guests without a local disk are on Ceph if it is in use, and Ceph runs on the cluster's nodes.",
     remedy: null,

@@ -21,7 +21,7 @@ export const PREMISES = {
   joins: "names and folders join the exports correctly",
   replicas: "one stateless replica carries the load",
   calls: "no service has a hidden call",
-  addresses: "storage at an unmatched address is outside the site's machines",
+  addresses: "storage that matches no exported machine is outside them",
 } as const;
 
 /**

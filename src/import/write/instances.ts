@@ -109,9 +109,11 @@ export function instanceGroups(
   // group's plain name. If all parts have restrictions, the largest part keeps that name.
   const rank = ({ same, family }: (typeof groups)[number]): number =>
     restrictedGroupLabelOf(same[0]) || (family && !isBySize(same[0].kind)) ? 1 / same.length : 0;
+  const oddity = ({ same, family }: (typeof groups)[number]): number =>
+    family ? settingWordsOf(same[0]).length : 0;
   const written = new Map(
     groups
-      .toSorted((a, b) => rank(a) - rank(b))
+      .toSorted((a, b) => rank(a) - rank(b) || oddity(a) - oddity(b))
       .map(({ same, family }) => [same, groupOf(context, resources, same, zones, { family })]),
   );
   return groups.map(({ same }) => written.get(same) as WrittenInstanceGroup);

@@ -114,7 +114,7 @@ describe("a volume that a pod serves", () => {
 test("a server that matches nothing is outside the site, and the answer says so", async () => {
   const answer = await ask(cluster(wiki(nfs("203.0.113.5"))), { fail: ["n1"], strict: true });
   expectAnswer(answer, "safe");
-  expect(answer.premises).toContain("storage at an unmatched address is outside the site's machines");
+  expect(answer.premises).toContain("storage that matches no exported machine is outside them");
 });
 
 describe("a driver", () => {

@@ -277,3 +277,14 @@ test("a lack of memory at an assumed ratio names the export that has the ratio",
   const { findings } = await ask(THREE_LARGE);
   expect(findings[0].text).toContain('not overcommitted, which "openstack resource provider inventory list"');
 });
+
+test.each([
+  ["booted from a volume", "N/A (booted from volume)", false, "safe"],
+  ["booted from an image", "debian", false, "unknown"],
+  ["a worker node that was booted from an image", "debian", true, "safe"],
+])("a server that is %s may lose its disk with its host: %#", async (_, Image, isNode, verdict) => {
+  const files = cloud({ app: { Image }, flavors: [{ ...flavor("m", 4, 16), Disk: 40 }] });
+  const nodes = isNode && { "nodes.json": { kind: "Node", metadata: { name: "app" } } };
+  const answer = await whatif(write({ ...files, ...nodes }), { fail: ["cmp-1"], tolerate: "100h" });
+  expectAnswer(answer, verdict, verdict === "safe" ? "" : "--ignore assumed-shared-disks");
+});
