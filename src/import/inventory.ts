@@ -49,7 +49,9 @@ export interface Inventory {
   readonly monitorMaps: MonitorMap[];
   /** The Ceph clusters whose daemons run in VMs that are neither hypervisors nor nodes of Rook. */
   cephOnVms?: readonly CephLayout[];
-  /** What provides the disks of each VM and the volumes of each workload, where an export names a provider. */
+  /**
+   * What provides the disks of each VM and the volumes of each workload, where an export names a provider.
+   */
   backings?: ReadonlyMap<Vm | InventoryVolume, Backing>;
   /** The error message of each file that was found in a folder, and skipped because it is damaged. */
   readonly damagedFiles: readonly string[];

@@ -2,8 +2,8 @@
 import type { LiveSite, Waivable } from "./site.ts";
 
 /**
- * Returns `site` with the favorable case of each assumption and gap whose waiver is among `ignore`. Only whole
- * names match, so that a pattern for workloads waives nothing.
+ * Returns `site` with the favorable case of each assumption and gap whose waiver is among `ignore`. Only
+ * whole names match, so that a pattern for workloads waives nothing.
  */
 export function withWaivers(site: LiveSite, ignore: readonly string[] = []): LiveSite {
   const { assumptions, gaps, unseenCalls, reserves } = site;

@@ -1,6 +1,6 @@
 /**
- * Finds the storage of each Proxmox VE guest. `/cluster/resources` does not map disks to storages, but it gives
- * the used bytes of each storage. The content of a storage lists its disks.
+ * Finds the storage of each Proxmox VE guest. `/cluster/resources` does not map disks to storages, but it
+ * gives the used bytes of each storage. The content of a storage lists its disks.
  */
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";

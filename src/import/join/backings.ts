@@ -1,6 +1,6 @@
 /**
- * Resolves each volume and datastore to what provides it: servers of the site, candidates for them, or storage
- * outside its machines. The estate and `whatif` both use the result.
+ * Resolves each volume and datastore to what provides it: servers of the site, candidates for them, or
+ * storage outside its machines. The estate and `whatif` both use the result.
  */
 
 import { reachableFrom } from "../../scenario/compile/reach.ts";
@@ -167,7 +167,9 @@ class ProviderResolver {
     }
   }
 
-  /** Returns whether every node is a VM on shared storage, where a hypervisor's driver keeps its disks too. */
+  /**
+   * Returns whether every node is a VM on shared storage, where a hypervisor's driver keeps its disks too.
+   */
   #sharesStorageOfVms(owner: Owner): boolean {
     const vms = this.#inventory.clusters.flatMap((cluster) => cluster.vms);
     const shared = vms.filter(({ node, settings }) => node?.of === owner && settings.storage !== "local");

@@ -1,6 +1,6 @@
 /**
- * Gives each array of unknown servers or location its worst reading, in which it fails with any candidate. The
- * estate has only the first candidate.
+ * Gives each array of unknown servers or location its worst reading, in which it fails with any candidate.
+ * The estate has only the first candidate.
  */
 import type { LiveSite } from "../../analysis/whatif/site.ts";
 import { assumedArrayName, type Domain } from "../../model/domains.ts";

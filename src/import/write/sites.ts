@@ -108,7 +108,9 @@ export class StretchedStorageDomains {
     return around ?? this.#names.of(witness);
   }
 
-  /** Declares one array in `location` for all datastores that exactly the `hosts` mount, and returns its name. */
+  /**
+   * Declares one array in `location` for all datastores that exactly the `hosts` mount, and returns its name.
+   */
   mountedArray(datastore: string, hosts: readonly string[], location: string | undefined): string {
     const key = JSON.stringify(hosts);
     const name =

@@ -27,7 +27,9 @@ const numbered = (stem, count) => Array.from({ length: count }, (_, i) => `${ste
 const [PVE, FIRST_THREE] = [numbered("pve", 5), numbered("pve", 3)];
 const LOST = "The quorum of Ceph's monitors is lost";
 
-/** Returns a cluster of Proxmox VE with the VM app on its last node. `guests` maps further VMs to their nodes. */
+/**
+ * Returns a cluster of Proxmox VE with the VM app on its last node. `guests` maps further VMs to their nodes.
+ */
 function proxmox(guests = {}, plugintype = "rbd", nodes = PVE) {
   const sizes = (gib) => ({ maxcpu: gib / 8, maxmem: gib * GIB });
   return {

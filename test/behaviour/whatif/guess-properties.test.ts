@@ -1,4 +1,6 @@
-/** Checks on generated sites that less input never makes a verdict safe, and that the estate agrees with it. */
+/**
+ * Checks on generated sites that less input never makes a verdict safe, and that the estate agrees with it.
+ */
 import seedrandom from "seedrandom";
 import { expect } from "vitest";
 import { CONTROL } from "../../../bench/inputs/site.ts";
@@ -164,7 +166,8 @@ ciTest.each(PLATFORMS)(
       const drill = await drillOf(files);
       for (const { step, name, verdict } of await answersOf(files, {})) {
         if (step !== "failure" || verdict !== "safe") continue;
-        // Only the estate has a service for the share of working nodes, and assumes a vCenter that no export lists.
+        // Only the estate has a service for the share of working nodes, and assumes a vCenter that no export
+        // lists.
         const { "kubernetes-workers": _, "management-plane": __, ...downtimes } = drill(name);
         expect(Math.max(...Object.values(downtimes)), `seed ${seed}, ${name}`).toBeLessThanOrEqual(TOLERATE);
         drills++;

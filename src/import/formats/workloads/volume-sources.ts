@@ -20,8 +20,8 @@ const BUILT_IN: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the provider of a volume, or undefined if it keeps no data. `spec` is the spec of a PersistentVolume
- * or an entry of a pod's `volumes`, and is undefined if the exports lack the volume.
+ * Returns the provider of a volume, or undefined if it keeps no data. `spec` is the spec of a
+ * PersistentVolume or an entry of a pod's `volumes`, and is undefined if the exports lack the volume.
  */
 export function volumeSourceOf(spec: RawMap | undefined, storageClass?: RawMap): StorageSource | undefined {
   const { csi, nfs, iscsi } = spec ?? {};

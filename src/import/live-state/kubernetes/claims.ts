@@ -81,8 +81,8 @@ export function checkLostVolumes(cluster: LiveCluster): void {
 }
 
 /**
- * Finds the nodes that lack the CSI driver of a pod's volume, or whose node plugin is not ready. The scheduler
- * does not check this, so the pod can get stuck there.
+ * Finds the nodes that lack the CSI driver of a pod's volume, or whose node plugin is not ready. The
+ * scheduler does not check this, so the pod can get stuck there.
  */
 export function checkCsiDriversOnNodes(cluster: LiveCluster, csi: CsiDrivers): void {
   const unreadyByDriver = new Map<string, Set<string | undefined>>();

@@ -21,7 +21,9 @@ export function limitUnlistedControlPlane({ draft, nodes }: LiveCluster): void {
   });
 }
 
-/** Returns false if the control plane uses etcd as far as its nodes show. `api` is the index of its service. */
+/**
+ * Returns false if the control plane uses etcd as far as its nodes show. `api` is the index of its service.
+ */
 export function addDatastoreReadings({ draft, nodes }: LiveCluster, api: number): boolean {
   const servers = [...nodes].filter(([{ datastore }]) => datastore !== undefined);
   if (servers.length === 0) return false;
