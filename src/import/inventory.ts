@@ -180,6 +180,8 @@ export interface ServedStorage {
   readonly copies: number;
   /** The condition under which the loss of a candidate does no harm, worded to follow "unless". */
   readonly doubt?: string;
+  /** True if the storage may instead be an array of unknown location. */
+  readonly mayBeArray?: boolean;
 }
 
 /** The providers of all volumes of a workload, or of all disks of a VM. */

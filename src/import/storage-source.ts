@@ -12,5 +12,7 @@ export type StorageSource =
   | { readonly kind: "array"; readonly isAssumed?: true }
   /** An NFS, SMB or iSCSI server, by its IP address or DNS name. */
   | { readonly kind: "server"; readonly address: string }
+  /** A datastore that VMs on several hosts use, but that the list of datastores omits. */
+  | { readonly kind: "omitted"; readonly datastore: string }
   /** A driver that keeps data on the nodes, or may do so because it is not in the catalog. */
   | { readonly kind: "nodes"; readonly driver: string; readonly copies: number; readonly isListed: boolean };

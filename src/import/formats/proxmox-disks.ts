@@ -13,7 +13,7 @@ import type { NodeStorage } from "./proxmox-checks.ts";
 export const STORED_VOLUME = z.object({
   volid: z.string(),
   vmid: z.coerce.number().optional(),
-  content: z.string().optional(),
+  content: z.string().nullish(),
 });
 
 export type StoredVolume = z.infer<typeof STORED_VOLUME>;
@@ -33,7 +33,7 @@ export function assignGuestStorage(
   volumes: readonly StoredVolume[],
 ): void {
   if (storages.length === 0) return;
-  const disks = volumes.filter(({ content = "images" }) => /images|rootdir/.test(content));
+  const disks = volumes.filter(({ content }) => /images|rootdir/.test(content || "images"));
   const disksOf = new Map(groupByKey(disks, ({ vmid }) => String(vmid)));
   const namesOf = ({ ids }: Vm): string[] =>
     disksOf.get(ids[0])?.map(({ volid }) => volid.split(":")[0]) ?? [];

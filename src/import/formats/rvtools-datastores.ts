@@ -59,12 +59,25 @@ export function assumeUnlistedDatastoresAreLocal(
     const hosts = new Set(users.map(({ vm }) => vm.host));
     // ESXi gives the local datastore of every standalone host the same name.
     const isLocal = details.hasDatastores && (hosts.size === 1 || /^datastore1\b/i.test(name));
+    if (isLocal) doubtPossibleFilers(users[0].cluster, name, vms);
     addNote(inventory, isLocal ? "assumed-local-datastores" : "missing-datastores", [{ name }]);
     for (const { vm } of isLocal ? users : []) {
       vm.settings.storage = "local";
       vm.localUnless = `its datastore ${name} is shared. Export the complete vDatastore sheet`;
     }
   }
+}
+
+/** If the omitted datastore `name` is shared after all, a VM with a listed local disk may serve it. */
+function doubtPossibleFilers(own: InventoryCluster, name: string, vms: readonly RvtoolsVm[]): void {
+  for (const { vm, cluster } of vms)
+    if (cluster === own && vm.settings.storage === "local" && vm.localUnless === undefined)
+      addVmRestriction(
+        vm,
+        "datastores",
+        "restart doubt",
+        `may serve the datastore ${name}, which the vDatastore sheet omits`,
+      );
 }
 
 export class DatastoreChecks {
@@ -89,6 +102,11 @@ export class DatastoreChecks {
       }
       const rows = this.#details.datastoreRows(row, name);
       sources.push(...rows.flatMap(sourcesOf));
+      if (rows.length === 0 && this.#details.hasDatastores && !/vsan/i.test(name)) {
+        if (name !== home)
+          addVmRestriction(vm, check, "doubt", `has a disk on ${name}, which the vDatastore sheet omits`);
+        else sources.push(vm.settings.storage === "local" ? MODELED : { kind: "omitted", datastore: name });
+      }
       const isLocal = rows.length === 1 && rows[0].number("hosts") === 1;
       this.#datastoreIn(cluster, name, isLocal ? vm.host?.name : undefined).vms?.push(vm);
       if (rows.length === 1 && rows[0].text("accessible") && !isCellSet(rows[0].text("accessible")))

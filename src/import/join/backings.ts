@@ -158,7 +158,14 @@ class ProviderResolver {
         const doubt = isListed
           ? `${driver} keeps the data on other nodes, which the exports do not show`
           : `the driver ${driver} keeps its data outside the nodes`;
-        return { name: driver, servers: nodesOf(owner), copies, doubt };
+        return { name: driver, servers: nodesOf(owner), copies, doubt, mayBeArray: !isListed };
+      }
+      case "omitted": {
+        const servers = possibleFilersOf(owner, () => true);
+        const doubt = `no VM serves ${source.datastore}, which the vDatastore sheet omits`;
+        return servers.length === 0
+          ? "array"
+          : { name: source.datastore, servers, copies: 1, doubt, mayBeArray: true };
       }
       case "server":
         return this.#serverAt(source.address, owner);
@@ -191,8 +198,11 @@ class ProviderResolver {
       const key = "workloads" in server ? `${server.of.name} ${server.name}` : server;
       return this.#located.getOrInsert(key, { name: server.name, servers: [server], copies: 1 });
     }
-    const candidates = pods === "unexported" ? nodesOf(owner) : this.#possibleFilers(owner);
-    if (candidates.length > 0) return { name: address, servers: candidates, copies: 1, doubt };
+    // A VM that reports no address, although others do, may have this one.
+    const filers = hasAddresses(owner) ? possibleFilersOf(owner, (vm) => !hasIpAddress(vm)) : [];
+    const candidates = pods === "unexported" ? nodesOf(owner) : filers;
+    if (candidates.length > 0)
+      return { name: address, servers: candidates, copies: 1, doubt, mayBeArray: true };
     if (!hasAddresses(owner)) markUnresolved(owner);
     addNote(this.#inventory, "outside-storage", [{ name: address }]);
     return "array";
@@ -201,15 +211,14 @@ class ProviderResolver {
   #podsBeside(cluster: InventoryCluster): InventoryKubernetesCluster | undefined {
     return this.#inventory.kubernetes.find(({ hypervisors }) => hypervisors === cluster);
   }
+}
 
-  /** Returns the VMs with a local disk that report no address, although other VMs do. */
-  #possibleFilers(owner: Owner): StorageServer[] {
-    if (!("platform" in owner) || !hasAddresses(owner)) return [];
-    return owner.vms
-      .filter((vm) => vm.settings.storage === "local" && !hasIpAddress(vm) && !vm.node && !vm.isAgent)
-      .toSorted((a, b) => (b.disk ?? 0) - (a.disk ?? 0) || (a.name < b.name ? -1 : 1))
-      .map((vm) => ({ name: vm.name, vm }));
-  }
+/** Returns the VMs with a local disk that `mayServe` accepts, with the largest disk first. */
+function possibleFilersOf(owner: Owner, mayServe: (vm: Vm) => boolean): StorageServer[] {
+  return ("platform" in owner ? owner.vms : [])
+    .filter((vm) => vm.settings.storage === "local" && !vm.node && !vm.isAgent && mayServe(vm))
+    .sort((a, b) => (b.disk ?? 0) - (a.disk ?? 0) || (a.name < b.name ? -1 : 1))
+    .map((vm) => ({ name: vm.name, vm }));
 }
 
 function hasIpAddress({ addresses = [] }: Pick<Vm, "addresses">): boolean {

@@ -3,7 +3,7 @@
  * The estate has only the first candidate.
  */
 import type { LiveSite } from "../../analysis/whatif/site.ts";
-import { assumedArrayName, type Domain } from "../../model/domains.ts";
+import { assumedArrayName, type Domain, type DomainRequirement } from "../../model/domains.ts";
 import type { ComponentRef } from "../../model/services.ts";
 import { physicalHostsBeneath } from "../../model/structure/undescribed-storage.ts";
 import { LOCATION_KINDS } from "../../scenario/compile/assumptions/stated-site.ts";
@@ -29,7 +29,7 @@ export function addArrayReadings(draft: LiveSiteDraft, layout: EstateLayout): vo
 function backByAllCandidates(
   draft: LiveSiteDraft,
   { referencesTo }: EstateLayout,
-  { name, servers, copies, doubt }: ServedStorage,
+  { name, servers, copies, doubt, mayBeArray }: ServedStorage,
   array: number,
 ): void {
   // The exported pods run, so a machine that is already down cannot hold their only data.
@@ -49,6 +49,14 @@ function backByAllCandidates(
     waiver: name,
     lift: (site) => withDomainKeys(site, array, { backedBy: undefined }),
   });
+  if (!mayBeArray || parts.length === 0) return;
+  const { hosts, groups, instances } = draft.model;
+  const [{ kind, index }] = parts;
+  placeInAllLocations(
+    draft,
+    (kind === "host" ? hosts[index] : groups[instances[index].group]).cluster,
+    array,
+  );
 }
 
 /** A drained hypervisor is out of service in the model, but a drained KubeVirt node still serves its data. */
@@ -59,6 +67,7 @@ function serveFromNodes({ model, hosts }: LiveSiteDraft, array: number): void {
   model.domains[array] = { ...model.domains[array], backedBy };
 }
 
+/** Lets `array` fail with each room, zone and site of a cluster, if that spans several of one kind. */
 function placeInAllLocations(draft: LiveSiteDraft, cluster: number, array: number): void {
   const { model } = draft;
   const { domains, hosts } = model;
@@ -67,8 +76,11 @@ function placeInAllLocations(draft: LiveSiteDraft, cluster: number, array: numbe
       .flatMap((host) => locationsOf(domains, hosts[host].requirements))
       .filter((domain) => LOCATION_KINDS.includes(domains[domain].level)),
   );
-  const [template] = domains[array].requirements;
-  const requirements = [...locations].map((location) => ({ ...template, domains: [location] }));
+  const kinds = new Set([...locations].map((location) => domains[location].level));
+  if (kinds.size === locations.size) return;
+  const requirements = [...locations].map(
+    (location): DomainRequirement => ({ effect: domains[location].effect, need: 1, domains: [location] }),
+  );
   domains[array] = { ...domains[array], requirements };
   const waiver = domains[array].name;
   draft.assumptions.push({

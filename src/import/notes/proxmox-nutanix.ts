@@ -127,7 +127,8 @@ export const PROXMOX_NUTANIX_NOTES = {
     kind: "check",
     objects: "guest",
     affects: ["estimate", "sizing"],
-    verdict: "both readings",
+    // `whatif` tries a local and a shared disk, but the shared one may also be lost with any location.
+    verdict: { touches: "locations", step: "failure" },
     text: (subject) => `A local storage holds data on the node of ${subject}, so local disks are assumed.`,
     remedy: 'Add the output of "pvesh get /nodes/NODE/storage/STORAGE/content" for each local storage.',
     groupKeys: ["storage"],

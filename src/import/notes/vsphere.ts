@@ -62,7 +62,8 @@ export const VSPHERE_NOTES = {
     objects: "other",
     noun: "datastore",
     affects: ["estimate", "sizing"],
-    verdict: "both readings",
+    // `whatif` tries a local and a shared disk, but the shared one may also be lost with any location.
+    verdict: { touches: "locations", step: "failure" },
     text: (subject) => `The vDatastore sheet omits ${subject}, so local disks are assumed.`,
     remedy: "Export the complete sheet.",
   },

@@ -212,6 +212,7 @@ describe("storage of unknown location", () => {
   test.each([
     ["csi.trident.netapp.io", "unknown"],
     ["csi.vsphere.vmware.com", "unknown"],
+    ["disks.example.com", "unknown"],
     ["efs.csi.aws.com", "safe"],
   ])("of %s makes the loss of another zone %s", async (driver, verdict) => {
     const nodes = [
@@ -221,6 +222,7 @@ describe("storage of unknown location", () => {
     ];
     const files = cluster(client("wiki", ["n2"], csi(driver)), nodes);
     expectAnswer(await ask(files, { fail: ["a"] }), verdict);
+    expectAnswer(await ask(files, { fail: ["a"], ignore: [driver] }), verdict);
     expect((await drill(files, "zone-a")).wiki >= WHOLE).toBe(verdict === "unknown");
   });
 });
@@ -245,6 +247,24 @@ describe("a datastore that the vDatastore sheet omits", () => {
     expectAnswer(await ask(on(1), { drain: ["esx-1"] }), "unknown", "unless its datastore other is shared");
     expectAnswer(await ask(on(1), { fail: ["esx-1"], tolerate: HOUR }), "unknown");
     expect((await drill(on(1), "esx-1"))["prod-vms"]).toBeGreaterThanOrEqual(WHOLE);
+  });
+
+  test("may be served by a VM with a local disk", async () => {
+    const clients = [2, 3].map((host) => vm(`app${host}`, host, { Path: "[other] a/a.vmx" }));
+    const files = rvtools({
+      vms: [vm("filer", 1, { Path: "[disk1] f/f.vmx" }), ...clients],
+      datastores: [datastore("disk1", [1])],
+    });
+    expectAnswer(
+      await ask(files, { fail: ["esx-1"], ignore: ["filer"] }),
+      "unknown",
+      "unless no VM serves other",
+    );
+  });
+
+  test("may hold a second disk that cannot move", async () => {
+    const vDisk = [{ VM: "app", "VM ID": "app", Disk: "Hard disk 2", Path: "[other] app/b.vmdk" }];
+    expectAnswer(await ask(rvtools({ vDisk }), { drain: ["esx-1"] }), "unknown", "has a disk on other");
   });
 
   test("is shared if VMs on several hosts use it", async () => {
