@@ -19,6 +19,7 @@ export function addArrayReadings(draft: LiveSiteDraft, layout: EstateLayout): vo
     draft.arrayNames.set(array, `the storage of ${storage.name}`);
     if (storage.doubt !== undefined) backByAllCandidates(draft, layout, storage, array);
     serveFromNodes(draft, array);
+    limitLossOfHypervisors(draft, storage, array);
   }
   for (const [cluster, { name }] of draft.model.clusters.entries()) {
     const array = domainNamed.get(assumedArrayName(name));
@@ -65,6 +66,33 @@ function serveFromNodes({ model, hosts }: LiveSiteDraft, array: number): void {
     part.kind === "host" ? { ...part, index: hosts[part.index].node ?? part.index } : part;
   const backedBy = model.domains[array].backedBy?.map((term) => ({ ...term, parts: term.parts.map(asNode) }));
   model.domains[array] = { ...model.domains[array], backedBy };
+}
+
+/**
+ * Replaces the servers of `array` by a limit on their failures and reboots, if they are still hypervisors.
+ * That is so for KubeVirt nodes whose pods the exports lack.
+ */
+function limitLossOfHypervisors(draft: LiveSiteDraft, { name, doubt }: ServedStorage, array: number): void {
+  const { domains, hosts, clusters } = draft.model;
+  const isHypervisor = ({ kind, index }: ComponentRef): boolean =>
+    kind === "host" && clusters[hosts[index].cluster].kubernetes === undefined;
+  const term = domains[array].backedBy?.find(({ parts }) => parts.every(isHypervisor));
+  if (term === undefined) return;
+  domains[array] = { ...domains[array], backedBy: undefined };
+  draft.reserves.push({
+    check: "disks",
+    hosts: term.parts.map(({ index }) => index),
+    spare: term.parts.length - term.need,
+    step: "failure",
+    subject: `The storage of ${name}`,
+    ...(doubt === undefined
+      ? { outcome: "interrupted", messageSuffix: "stops, and stalls all of its clients" }
+      : {
+          outcome: "unknown",
+          messageSuffix: `stops, unless ${doubt}. If so, add --ignore ${name}`,
+          waiver: name,
+        }),
+  });
 }
 
 /** Lets `array` fail with each room, zone and site of a cluster, if that spans several of one kind. */

@@ -111,6 +111,37 @@ describe("a volume that a pod serves", () => {
   });
 });
 
+describe.each([
+  ["with", running("web", ["n3", "n4"])],
+  ["without", []],
+])("the disk of a KubeVirt VM in an export %s pods", (_, pods) => {
+  const spec = {
+    domain: { memory: { guest: "1Gi" } },
+    evictionStrategy: "LiveMigrate",
+    volumes: [{ persistentVolumeClaim: { claimName: "root" } }],
+  };
+  const status = {
+    phase: "Running",
+    nodeName: "n2",
+    conditions: [{ type: "LiveMigratable", status: "True" }],
+  };
+
+  test.each([
+    [nfs("192.0.2.1"), "unsafe"],
+    [csi("disks.example.com"), "unknown"],
+    [csi("pure-csi"), "safe"],
+  ])("on %j survives a drain of another node, and its reboot is %s", async (source, verdict) => {
+    const files = cluster([
+      object("VirtualMachineInstance", "erp", { spec, status }),
+      ...claimed("root", source),
+      ...pods,
+    ]);
+    expectAnswer(await ask(files, { drain: ["n1"] }), "safe");
+    expectAnswer(await ask(files, { reboot: ["n1"] }), verdict);
+    expectAnswer(await ask(files, { fail: ["n1"] }), verdict);
+  });
+});
+
 test("a server that matches nothing is outside the site, and the answer says so", async () => {
   const answer = await ask(cluster(wiki(nfs("203.0.113.5"))), { fail: ["n1"], strict: true });
   expectAnswer(answer, "safe");
