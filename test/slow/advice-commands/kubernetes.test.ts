@@ -55,6 +55,8 @@ async function imported(listing: string, keepsNames = true): Promise<PatchedDesi
   const names = design.model.groups.filter(({ workload }) => workload).map(({ name }) => name);
   return design.with({
     "services.everything": { needs: names.map((name) => `3 of ${name}`) },
+    // The import takes its replicas for shards, which neither a budget nor a spread would help.
+    "services.queue.needs": "3 of metal/queue",
     changes: { releases: { to: names, every: "7d" } },
     // Its strategy is Recreate, so it gets commands only on its owner's word.
     "clusters.metal.instances.pay.replicable": true,
