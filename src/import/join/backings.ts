@@ -46,7 +46,7 @@ export function joinBackings(inventory: Inventory): void {
   addNote(inventory, "self-served-storage", named(breakCycles(inventory, providers)));
   const backings = new Map([...providers].map(([client, own]) => [client, backingOf(client, own)]));
   inventory.backings = backings;
-  const partial = [...backings].filter(([client, { others }]) => "ids" in client && others.length > 0);
+  const partial = [...backings].filter(([client, { others }]) => isVm(client) && others.length > 0);
   addNote(inventory, "further-served-disks", named(partial.map(([client]) => client)));
   const mixed = [...providers].filter(([, own]) => own.includes("modeled") && own.includes("array"));
   addNote(inventory, "further-array-volumes", named(mixed.map(([client]) => client)));
@@ -80,6 +80,10 @@ export function servedStorageOf({ backings }: Pick<Inventory, "backings">): Serv
   return [...new Set(backings?.values().flatMap(({ main, others }) => (main ? [main, ...others] : others)))];
 }
 
+function isVm(client: Client): client is Vm {
+  return "ids" in client;
+}
+
 function isServed(provider: Provider): provider is ServedStorage {
   return typeof provider !== "string";
 }
@@ -88,7 +92,7 @@ function isServed(provider: Provider): provider is ServedStorage {
 function backingOf(client: Client, providers: readonly Provider[]): Backing {
   const served = providers.filter(isServed);
   const isOnArray = providers.includes("array");
-  const hasOther = providers.includes("modeled") || (isOnArray && !("ids" in client));
+  const hasOther = providers.includes("modeled") || (isOnArray && !isVm(client));
   return hasOther ? { others: served, isOnArray } : { main: served[0], others: served.slice(1), isOnArray };
 }
 
@@ -123,7 +127,7 @@ function breakCycles({ workloads, clusters }: Inventory, providers: Map<Client, 
         client,
         own.filter((each) => !isCyclic(each)),
       );
-      if ("ids" in client && own.every(isCyclic)) client.settings.storage = "local";
+      if (isVm(client) && own.every(isCyclic)) client.settings.storage = "local";
       cut.add(client);
     }
   return [...cut];
@@ -180,10 +184,7 @@ class ProviderResolver {
   #sharesStorageOfVms(owner: Owner): boolean {
     const vms = this.#inventory.clusters.flatMap((cluster) => cluster.vms);
     const shared = vms.filter(({ node, settings }) => node?.of === owner && settings.storage !== "local");
-    return (
-      shared.length > 0 &&
-      !this.#inventory.clusters.some(({ hosts }) => hosts.some(({ node }) => node?.of === owner))
-    );
+    return shared.length === owner.nodes?.length;
   }
 
   #serverAt(address: string, owner: Owner): Provider {

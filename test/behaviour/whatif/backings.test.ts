@@ -236,6 +236,18 @@ describe("storage of unknown location", () => {
     expect((await drill(vsphere(level), "east"))["prod-vms"]).toBeGreaterThanOrEqual(WHOLE);
   });
 
+  test.each([
+    ["san", "shared"],
+    ["disk1", "undescribed"],
+  ])("of the hypervisor's driver, with one node on %s, is %s", async (store, storage) => {
+    const vms = [vm("n1", 1, { Path: `[${store}] n1/n1.vmx` }), vm("n2", 2)];
+    const { at } = await imported({
+      ...rvtools({ vms, datastores: [datastore("disk1", [1])] }),
+      ...cluster(client("wiki", ["n1"], csi("csi.vsphere.vmware.com")), [numberedNode(1), numberedNode(2)]),
+    });
+    expect(at("clusters.kubernetes.instances.wiki.storage")).toBe(storage);
+  });
+
   test("is in no rack", async () => {
     expectAnswer(await ask(vsphere("rack"), { fail: ["east"] }), "safe");
   });

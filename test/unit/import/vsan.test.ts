@@ -70,7 +70,7 @@ describe("a stretched cluster survives the loss of either fault domain", () => {
       "metro-witness",
     ],
     ["with two nodes", exportOf(hostsOf("metro", ["East", "West"])), "metro-witness"],
-  ])("%s", async (_, files, witness) => {
+  ])("%s", async (title, files, witness) => {
     const { text, at, services, checks } = await imported(files);
     const layout =
       at("clusters.metro.hosts.host-24x384.count") === 2
@@ -79,7 +79,7 @@ describe("a stretched cluster survives the loss of either fault domain", () => {
     expect(at("clusters.metro.storage")).toEqual({ vsan: { copies: 2, witness, ...layout } });
     expect(services).toEqual([
       "metro-vms",
-      ...(at("domains.witness1.backedBy") ? ["standalone-far-vms"] : []),
+      ...(title.endsWith("only the appliance") ? ["standalone-far-vms"] : []),
     ]);
     expect(checks).toContainEqual(expect.stringMatching(/\(metro\).* as (stretched|two-node) vSAN/));
     expectRestartOnly(text, ["east", "west"]);
