@@ -1,4 +1,5 @@
 /** States what each platform needs in order to move a VM, a pod or a volume. */
+import type { DiskRelease } from "../model/kubernetes.ts";
 import { type SourcedDefault, sourced } from "./sourced-default.ts";
 
 /** "restart" includes an evacuation, and "volume" is the detaching and attaching of a pod's volume. */
@@ -7,6 +8,8 @@ export type Operation = "migration" | "restart" | "scheduling" | "volume";
 export interface OperationNeeds {
   /** The operations that need the cluster's `management`, each with its source. */
   readonly management: Readonly<Partial<Record<Operation, string>>>;
+  /** Set if the platform cannot detach a disk from a VM whose host is down. */
+  readonly disksOfLostVm?: { readonly heldUntil: DiskRelease; readonly source: string };
   /** The programs that an export can show separately. In a scenario, they are part of `management`. */
   readonly programs?: readonly NeededProgram[];
 }
@@ -23,6 +26,11 @@ export const VSPHERE_NEEDS: OperationNeeds = {
     migration: "vSphere Availability: vCenter coordinates vMotion",
     volume: "vsphere-csi-driver: ControllerPublishVolume calls Cloud Native Storage in vCenter",
   },
+  disksOfLostVm: {
+    heldUntil: "placed",
+    source:
+      "vsphere-csi-driver, cns-lib/volume/manager.go: a detach fails unless the VM is gone; that it fails on a disconnected host is inferred",
+  },
 };
 
 export const OPENSTACK_NEEDS: OperationNeeds = {
@@ -30,6 +38,10 @@ export const OPENSTACK_NEEDS: OperationNeeds = {
     migration: "nova/compute/api.py: live migration requires the Nova API",
     restart: "nova/compute/api.py: evacuation requires the Nova API",
     volume: "cloud-provider-openstack, cinder-csi-plugin: attaches through the Nova and Cinder APIs",
+  },
+  disksOfLostVm: {
+    heldUntil: "placed",
+    source: "nova/compute/api.py: _detach_volume requires that the compute service is up",
   },
   programs: [
     {
@@ -51,6 +63,11 @@ export const KUBEVIRT_NEEDS: OperationNeeds = {
     restart: "virt-controller needs etcd to create the replacement instance",
     volume: "kubevirt/csi-driver: ControllerPublishVolume hot-plugs the disk through the API",
   },
+  disksOfLostVm: {
+    heldUntil: "fenced",
+    source:
+      "kubevirt/csi-driver waits until virt-handler has unplugged the disk, or the running instance is gone",
+  },
   programs: [
     {
       name: "virt-controller",
@@ -71,6 +88,10 @@ export const PROXMOX_NEEDS: OperationNeeds = {
     restart: "pve-docs/pvecm.adoc: without quorum no guest can be started",
     volume: "proxmox-csi-plugin: attaching a disk changes the VM's configuration",
   },
+  disksOfLostVm: {
+    heldUntil: "placed",
+    source: "proxmox-csi-plugin calls unlink, which qemu-server forwards to the VM's node",
+  },
 };
 
 export const NUTANIX_NEEDS: OperationNeeds = {
@@ -78,6 +99,7 @@ export const NUTANIX_NEEDS: OperationNeeds = {
     migration: "AHV Administration Guide: Acropolis schedules migrations",
     volume: "Nutanix CSI driver: attaches volume groups through Prism",
   },
+  disksOfLostVm: { heldUntil: "placed", source: "assumed, because the driver's source is not public" },
 };
 
 export const KUBERNETES_NEEDS: OperationNeeds = {

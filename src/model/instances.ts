@@ -221,3 +221,8 @@ export function restarterAfterHostFailure(
 export function migratesWhenEvicted({ migratable, eviction }: InstanceGroup): boolean {
   return migratable && eviction !== "restart";
 }
+
+/** Returns the memory that an instance has touched, and so occupies on its host, in bytes. */
+export function usedBytesOf({ memory, usedMemory = 1 }: InstanceGroup): number {
+  return memory * usedMemory;
+}

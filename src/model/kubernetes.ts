@@ -111,6 +111,12 @@ export interface PodStartDependency extends ComponentRef {
   readonly isForVolume?: true;
 }
 
+/**
+ * When a platform frees the disks of a VM whose host is still down: once the VM is placed on another host, or
+ * as soon as its host is fenced. Deleting the VM always frees them.
+ */
+export type DiskRelease = "placed" | "fenced";
+
 /** A scheduling constraint on the pods of one workload. */
 export interface PodConstraint {
   readonly kind: "affinity" | "anti-affinity" | "spread";
@@ -194,6 +200,8 @@ export interface Workload {
   /** Set if the pods name their node, so that they start on it even while it is cordoned. */
   readonly ignoresCordon?: true;
   readonly startNeeds?: readonly PodStartDependency[];
+  /** Set if a volume is a disk of the node's VM, and so stays attached while the VM's host is down. */
+  readonly diskRelease?: DiskRelease;
   /**
    * For each replica, the failure process that takes its running pod out of service while a node agent or
    * shared volume is down, as an index into `Model.processes`.

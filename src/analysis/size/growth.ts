@@ -3,8 +3,8 @@
 import { instanceGroupsOf } from "../../scenario/compile/groups.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { formatKeyPath, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { cpuDemandOf } from "../../scenario/schema/demand.ts";
 import type { InstanceGroupSpec } from "../../scenario/schema/instances.ts";
-import { cpuDemandOf } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
 
 /**

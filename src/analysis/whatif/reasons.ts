@@ -83,6 +83,9 @@ export function whyPodIsDown(probe: QuestionSimulationState, replica: number): s
   );
   const cause = program?.name ?? (down && site.services.get(down.index));
   if (cause) return `cannot start, because new pods need ${cause}, which is down`;
+  const hypervisor = attachments.hypervisorHolding(replica);
+  if (hypervisor !== NONE)
+    return `cannot start elsewhere, because its volume stays attached until ${site.hosts[hypervisor].name} returns, or the node's VM is evacuated or deleted`;
   const holder = attachments.holderOf(replica);
   if (holder !== undefined && !state.isServing(holder))
     return `cannot start elsewhere, because its volume stays attached until ${site.hosts[holder].name} returns or is marked out of service`;

@@ -1,5 +1,5 @@
 /**
- * SUSE Harvester 1.7: KubeVirt with Longhorn on the same nodes. Harvester's controller requests the migration
+ * SUSE Harvester 1.10: KubeVirt with Longhorn on the same nodes. Harvester's controller requests the migration
  * of a node's VMs 15 s after the node becomes NotReady. After another 180 s it marks the node out of service,
  * which force-deletes the VM pods. The host is not rebooted, but a VM that still runs there loses its volume
  * to the replacement, so the model treats the host as fenced.
@@ -38,13 +38,13 @@ const LONGHORN = longhornDatastore(
 export const harvester: Platform = {
   ...kubevirt,
   name: "harvester",
-  title: "SUSE Harvester: KubeVirt with Longhorn",
+  title: "SUSE Harvester 1.10: KubeVirt with Longhorn",
   cluster: {
     ...kubevirt.cluster,
     storage: sourced("longhorn", "storage class harvester-longhorn is the default"),
     eviction: sourced("migrate-if-possible", "harvester pull request 5496: LiveMigrateIfPossible"),
     overcommit: {
-      cpu: sourced(16, "pkg/settings, overcommit-config: cpu 1600 % up to 1.7.3 (1000 % in 1.8.2)"),
+      cpu: sourced(10, "pkg/settings, overcommit-config: cpu 1000 % since 1.8.0"),
       memory: sourced(1.5, "pkg/settings, overcommit-config: memory 150 %"),
     },
   },

@@ -12,7 +12,8 @@ import { MIGRATION_CPU_CORES } from "./server.ts";
 
 const OPERATOR = "kubevirt/hyperconverged-cluster-operator, api/v1beta1/hyperconverged_types.go";
 const DESCHEDULER_OPERATOR = "openshift/cluster-kube-descheduler-operator";
-const DESCHEDULER = "OpenShift 4.20, descheduler profile KubeVirtRelieveAndMigrate";
+const DESCHEDULER = "OpenShift 4.21, descheduler profile KubeVirtRelieveAndMigrate";
+const CPU_AND_MEMORY = "PrometheusCPUMemoryCombinedProfile";
 
 export const openshift: Platform = {
   ...kubevirt,
@@ -50,7 +51,7 @@ export const openshift: Platform = {
     ...kubevirt.rebalancing,
     descheduler: withStrengthOptions(
       {
-        does: "The descheduler evicts instances from hosts whose CPU load is more than 10 points above the mean.",
+        does: "The descheduler of OpenShift 4.21 evicts two instances per run from each host that is more than 10 points above the mean. A migrated VM is spared for 15 min to 6 h.",
         rebalancing: {
           enabled: sourced(true, DESCHEDULER),
           strategy: sourced(
@@ -58,6 +59,14 @@ export const openshift: Platform = {
             `${DESCHEDULER}: acts on each host whose load is far above the mean`,
           ),
           deviation: sourced("10%", `${DESCHEDULER}, devDeviationThresholds: 10 points above the mean`),
+          countsThreads: sourced(
+            true,
+            `${DESCHEDULER_OPERATOR}, prometheusrule.yaml: the mean over logical CPUs`,
+          ),
+          cooldown: sourced(
+            "15m",
+            "openshift/descheduler, release-4.21, kubevirtmigrationaware/defaults.go: it doubles with each migration within 48 h, up to 6 h",
+          ),
           loopLimit: EVICTION_LOOP_TIME_LIMIT,
           interval: sourced("30s", `${DESCHEDULER}, deschedulingIntervalSeconds in the manual's example`),
           stability: assumed("1h", "a migration must pay off within this period of stable load"),
@@ -67,6 +76,15 @@ export const openshift: Platform = {
           countsPendingEvictions: sourced(true, `${DESCHEDULER_OPERATOR} turns on EvictionsInBackground`),
         },
         settings: {
+          devActualUtilizationProfile: platformOption(
+            assumed(
+              "PrometheusCPUCombined",
+              `hosts are compared by CPU load, as by default up to 4.20; 4.21 ships with ${CPU_AND_MEMORY}`,
+            ),
+            `a host's score: its CPU load, or with ${CPU_AND_MEMORY} three times the distance by which its CPU and memory lie above their means`,
+            (profile: string) => ({ rebalancing: { countsMemory: profile === CPU_AND_MEMORY } }),
+            ["PrometheusCPUCombined", CPU_AND_MEMORY],
+          ),
           topologySpread: platformOption(
             sourced(
               false,
@@ -77,7 +95,7 @@ export const openshift: Platform = {
           ),
         },
       },
-      { policy: "deviation", meaning: "CPU load above the mean from which instances are moved off a host" },
+      { policy: "deviation", meaning: "score above the mean from which instances are moved off a host" },
     ),
   },
   options: {

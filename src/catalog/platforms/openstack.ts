@@ -33,6 +33,7 @@ const HOST_FAILURE = "masakari/engine/drivers/taskflow/host_failure.py";
 const HANDLE_HOST = "masakarimonitors/hostmonitor/host_handler/handle_host.py";
 const MONITOR = "masakarimonitors/conf/host.py";
 const WATCHER = "watcher/decision_engine/strategy/strategies";
+const NO_LIMIT = 1_000_000;
 const WATCHER_THRESHOLD = sourced("10%", `${WATCHER}/workload_stabilization.py: thresholds 0.1`);
 
 /** Masakari as kolla-ansible deploys it: nothing is fenced, and only the controllers vote in Pacemaker. */
@@ -217,10 +218,15 @@ export const openstack: Platform = {
       does: "Instances are not rebalanced automatically; Watcher is optional and applies its plans only with auto_trigger.",
     },
     watcher: withStrengthOptions({
-      does: "A continuous Watcher audit periodically migrates instances to balance load.",
+      does: "A continuous audit of Watcher 17 periodically migrates instances to balance load.",
       rebalancing: {
         enabled: sourced(true, "Watcher with auto_trigger"),
         deviation: WATCHER_THRESHOLD,
+        countsThreads: sourced(
+          true,
+          `${WATCHER}/workload_balance.py: usage is a share of the hypervisor's vcpus`,
+        ),
+        movesAtOnce: sourced(2, "watcher/decision_engine/planner/weight.py: parallelization of migrate"),
         above: sourced("25%", `${WATCHER}/workload_balance.py: threshold 25 %`),
         interval: assumed("1h", "interval of a continuous audit, which the operator chooses"),
         stability: assumed("1h", "a migration must pay off within this period of stable load"),
@@ -230,14 +236,14 @@ export const openstack: Platform = {
         strategy: platformOption(
           assumed(
             "workload_stabilization",
-            "a plan contains several migrations, which run two at a time (watcher/decision_engine/planner/weight.py)",
+            "the operator chooses the strategy, and this one balances the whole cluster",
           ),
           "audit strategy: workload_stabilization evens out host loads; workload_balance moves one instance per audit off a host above the threshold",
           (strategy: string) => ({
             rebalancing:
               strategy === "workload_balance"
                 ? { strategy: "overload", movesPerRun: 1 }
-                : { strategy: "deviation", movesPerRun: 10 },
+                : { strategy: "deviation", movesPerRun: NO_LIMIT },
           }),
           ["workload_stabilization", "workload_balance"],
         ),
@@ -254,7 +260,10 @@ export const openstack: Platform = {
         moves: {
           type: "limit",
           ...platformOption(
-            assumed(10, "the usual size of a plan"),
+            sourced(
+              NO_LIMIT,
+              `${WATCHER}/workload_stabilization.py: a plan grows until the threshold is met`,
+            ),
             "most instances that one audit moves; by default 1 for workload_balance",
             (movesPerRun: number, _, isWritten) => (isWritten ? { rebalancing: { movesPerRun } } : {}),
           ),

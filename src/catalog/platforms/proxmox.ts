@@ -12,7 +12,7 @@ import { PROXMOX_NEEDS, restartNeedsManagement } from "../operations.ts";
 import { assumed, sourced } from "../sourced-default.ts";
 import { cephDatastore, NOOUT_REBUILD_DELAY } from "./ceph.ts";
 import { GUEST_DISK_TIMEOUT } from "./disk-timeout.ts";
-import { type Platform, platformOption } from "./platform.ts";
+import { type Platform, type PlatformOption, platformOption } from "./platform.ts";
 import { QEMU_MIGRATION } from "./qemu.ts";
 import { withStrengthOptions } from "./rebalancer-options.ts";
 import {
@@ -35,6 +35,13 @@ const DETECTION = sourced(
   "management",
   `${DOCS}: a node that leaves the quorum is marked unknown and then fenced`,
 );
+
+/** The effects of each value of `crs` (load_balance in Manager.pm, and Env/PVE2.pm). */
+const SCHEDULERS: Readonly<Record<string, ReturnType<PlatformOption["sets"]>>> = {
+  basic: { recovery: { choosesHost: "fewest-guests" }, rebalancing: { enabled: false } },
+  static: { recovery: { choosesHost: "by-placement" }, rebalancing: { countsAllocation: true } },
+  dynamic: { recovery: { choosesHost: "by-placement" } },
+};
 
 export const proxmox: Platform = {
   name: "proxmox",
@@ -124,11 +131,10 @@ export const proxmox: Platform = {
       settings: {
         crs: platformOption(
           sourced("basic", `${DOCS}, Cluster Resource Scheduling; since 5.1.2, guests without HA count too`),
-          "HA's scheduler: basic takes the node with the fewest guests, and static the one with the most free capacity",
-          (mode: string) => ({
-            recovery: { choosesHost: mode === "basic" ? "fewest-guests" : "by-placement" },
-          }),
-          ["basic", "static"],
+          "HA's scheduler: basic takes the node with the fewest guests, and never rebalances; static and dynamic take the one with the most free capacity, and rebalance by allocation or by usage. With ha-auto-rebalance, the default is dynamic",
+          (mode: string, { rebalancing }, isWritten) =>
+            SCHEDULERS[isWritten || String(rebalancing) !== "ha-auto-rebalance" ? mode : "dynamic"],
+          Object.keys(SCHEDULERS),
         ),
       },
     },
@@ -143,14 +149,18 @@ export const proxmox: Platform = {
       does: "Guests are not rebalanced automatically; ha-auto-rebalance (since 9.2) is off by default.",
     },
     "ha-auto-rebalance": withStrengthOptions({
-      does: "The HA manager migrates one guest at a time while the load imbalance exceeds the threshold.",
+      does: "The HA manager (pve-ha-manager 5.2.8) migrates one guest or affinity group at a time while the load imbalance exceeds the threshold.",
       rebalancing: {
         enabled: sourced(true, `${DOCS}, CRS`),
         strategy: sourced(
           "relative-deviation",
-          "pve-ha-manager 5.2.0, logs of src/test: the imbalance is the standard deviation of host loads divided by their mean, and a load weighs CPU and memory equally",
+          "proxmox-resource-scheduling, scheduler.rs calculate_node_imbalance; in the logs of pve-ha-manager/src/test, a load weighs CPU and memory equally",
         ),
-        margin: sourced("10%", `${MANAGER}: ha-auto-rebalance-margin 0.1`),
+        countsThreads: sourced(
+          true,
+          "pve-ha-manager/src/PVE/HA/Env/PVE2.pm: a node's maxcpu is its logical CPUs",
+        ),
+        margin: sourced("10%", `${MANAGER}: ha-auto-rebalance-margin 10`),
         interval: sourced("30s", `${MANAGER}: ha-auto-rebalance-hold-duration is 3 cycles of 10 s`),
         stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MIGRATION_CPU_CORES,
@@ -158,8 +168,8 @@ export const proxmox: Platform = {
       },
       settings: {
         threshold: platformOption(
-          sourced("30%", `${MANAGER}: ha-auto-rebalance-threshold 0.3`),
-          "standard deviation of host loads, relative to their mean, above which guests are migrated",
+          sourced("30%", `${MANAGER}: ha-auto-rebalance-threshold 30`),
+          "imbalance above which guests are migrated, as Proxmox VE reports it: 0% for equal loads, and 100% if one host has all the load",
           (share: number) => ({ rebalancing: { deviation: `${share * 100}%` } }),
         ),
       },

@@ -67,7 +67,7 @@ export const INSTANCE_GROUP_DEFAULTS: DefaultTree = {
 /** The default CPU utilization of guests, as a range from the nightly low to the daytime peak. */
 export const DEFAULT_CPU_DEMAND = assumed(
   "18%..42%",
-  "typical CPU utilization of a right-sized VM, from night to day",
+  "typical CPU utilization of a right-sized VM, from night to day; the noise around it is that of the Bitbrains trace",
 );
 
 /** The defaults that all platforms with a hypervisor share. */

@@ -261,13 +261,16 @@ export const vsphere: Platform = {
   recovery: RECOVERY,
   rebalancing: {
     drs: withStrengthOptions({
-      does: "DRS runs every minute. It migrates VMs to balance load and to correct affinity rule violations.",
+      does: "DRS of vSphere 7 and 8 runs every minute. It migrates VMs off hosts whose load exceeds a limit if the gain outweighs the cost, and corrects violations of affinity rules.",
       rebalancing: {
         enabled: assumed(
           true,
           "fully automated DRS is believed to be the default in the vSphere Client (unverified)",
         ),
-        strategy: sourced("drs", "vSphere Distributed Resource Scheduler"),
+        strategy: sourced(
+          "drs",
+          "VMware, Load Balancing Performance of DRS in vSphere 7.0; the limits on load rest only on frankdenneman.nl 2020/05/08",
+        ),
         repairsRules: sourced(
           true,
           "vSphere 6.7 resource management guide, page 101: DRS corrects rule violations first",
@@ -283,7 +286,7 @@ export const vsphere: Platform = {
       settings: {
         threshold: platformOption(
           sourced(3, `${TERRAFORM}, drs_migration_threshold`),
-          "DRS migration threshold, from 1 (only for rules and maintenance) to 5 (for any improvement)",
+          "DRS migration threshold: 1 moves VMs only for rules and maintenance, 2 above a CPU load of 70 %, 3 above 50 %, and 4 and 5 above 30 %. Thresholds 4 and 5 are assumed to require half and a quarter of the gain",
           (threshold: number) => ({ rebalancing: { threshold } }),
         ),
         makesRoomAfter: {

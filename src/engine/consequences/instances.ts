@@ -38,6 +38,7 @@ export function instanceEventHandlers(context: MechanismContext, mechanisms: Mec
       renewal.stopped(parts.firstInstance + instance);
       overload.instanceLost(instance);
       migrations.instanceLost(instance);
+      rebalancing.cooldowns.instanceLost(instance);
       unschedulable.end(instance);
       lostTargets.instanceLost(instance);
       demand.instanceLost(instance);
@@ -86,7 +87,8 @@ export function instanceEventHandlers(context: MechanismContext, mechanisms: Mec
       rebalancing.changed(cluster);
     },
 
-    migrationEnded(instance, _source, target, _reason, outcome) {
+    migrationEnded(instance, _source, target, _reason, outcome, started) {
+      rebalancing.cooldowns.migrationEnded(instance, started);
       if (outcome === MIGRATION_TARGET_LOST) lostTargets.migrationFailed(instance, target);
     },
 

@@ -26,6 +26,7 @@ export function kubernetesEventHandlers(context: MechanismContext, mechanisms: M
     : [
         ofNodes,
         nodeHealthConsequences(context, mechanisms, kubernetes),
+        heldDiskConsequences(kubernetes),
         drainConsequences(context, mechanisms, kubernetes),
         podConsequences(context, mechanisms, kubernetes),
         needConsequences(context, kubernetes),
@@ -155,6 +156,20 @@ function nodeHealthConsequences(
       attachments.nodeChanged(node);
       wakeScheduler(node);
     },
+  };
+}
+
+/** Returns the listeners that track whether a hypervisor can detach the disks of a node's VM. */
+function heldDiskConsequences({ attachments: { heldDisks } }: PodMechanisms): EventHandlers {
+  const wake = (): void => heldDisks.wake();
+  return {
+    instanceLost: (instance) => heldDisks.instanceLost(instance),
+    vmDeleted: (vm) => heldDisks.vmDeleted(vm),
+    hostReturned: wake,
+    effectEnded: wake,
+    instanceWaiting: wake,
+    instanceStranded: wake,
+    instanceStarting: wake,
   };
 }
 

@@ -59,7 +59,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
     ...Object.entries(cluster.settings).filter(([key]) => !limits.some(([other]) => other === key)),
     ...limits,
     ...stoppedSettingOf(context, hosts),
-    ...demandSettingOf(cluster, open),
+    ...demandSettingOf(context, open),
   ];
   noteUnsimulatedVmRestrictions(context);
   addNote(context, "peak-load", cluster.vms.length > 0 ? [cluster] : []);

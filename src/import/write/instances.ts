@@ -1,6 +1,7 @@
 /**
  * Divides the VMs of a cluster into instance groups by Kubernetes role, by placement rule, and otherwise by
- * size. Each group has the mean size of its VMs, which preserves the cluster's total load.
+ * size and CPU usage. Each group has the mean size and usage of its VMs, which preserves the cluster's total
+ * load.
  */
 
 import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
@@ -22,6 +23,7 @@ import {
   withVmRestrictions,
 } from "./compatibility.ts";
 import type { ClusterWriteContext, WrittenGroup } from "./context.ts";
+import { RelativeCpuUsage } from "./demand.ts";
 import { type CpuMemorySize, type HostGroup, shrinkToFitHost } from "./hosts.ts";
 import { formatGib, roundToThreeDigits } from "./lines.ts";
 import { sortByName } from "./names.ts";
@@ -62,12 +64,18 @@ export interface ClusterHostsAndStorage {
   readonly vcenter?: Vm;
 }
 
+/** What the writing of each instance group needs to know about the cluster. */
+interface GroupResources extends ClusterHostsAndStorage {
+  readonly usage: RelativeCpuUsage;
+}
+
 const NAMES_MAX = 3;
 
 export function instanceGroups(
   context: ClusterWriteContext,
-  resources: ClusterHostsAndStorage,
+  hostsAndStorage: ClusterHostsAndStorage,
 ): WrittenInstanceGroup[] {
+  const resources = { ...hostsAndStorage, usage: new RelativeCpuUsage(context) };
   const bounds = placementConstraintsByVm(context);
   const open = resources.open.flatMap(({ hosts }) => hosts);
   const sorted = sortByName(context.cluster.vms, ({ name }) => name);
@@ -137,7 +145,7 @@ function inDrainOrder({ cluster }: ClusterWriteContext, members: ClassifiedVm[])
 
 function memberOf(
   { prefixOf }: ClusterWriteContext,
-  { storage, vcenter }: ClusterHostsAndStorage,
+  { storage, vcenter, usage }: GroupResources,
   vm: Vm,
   bounds: VmConstraints = {},
 ): ClassifiedVm {
@@ -158,6 +166,7 @@ function memberOf(
             ? "workers"
             : "others",
     role: node && prefixOf(node) + node.role,
+    isBusy: node === undefined && usage.isBusy(vm),
     sizeClass: [upTo(cpu), upTo(memory / GIB)],
     settings: { ...vm.settings, storage: storage.of(vm) === storage.usual ? undefined : storage.of(vm) },
   };
@@ -176,6 +185,7 @@ function familyKeyOf(
     sizeClass,
     settings,
     preferred,
+    isBusy,
   }: ClassifiedVm,
   zones: HostsByZone,
 ): string {
@@ -189,6 +199,7 @@ function familyKeyOf(
     ),
     ...(zones.has(vm.zone) && vm.isPinnedToZone === false ? ["unpinned"] : []),
     ...(preferred?.map((host) => names.of(host)).sort() ?? []),
+    ...(isBusy ? ["busy"] : []),
   ];
   const rule = apart && [apart.name, cluster.rules.indexOf(apart)];
   const hostNames = compatible.map((host) => names.of(host)).sort();
@@ -205,7 +216,7 @@ function isBySize(kind: ClassifiedVm["kind"]): boolean {
 
 function groupOf(
   context: ClusterWriteContext,
-  resources: ClusterHostsAndStorage,
+  resources: GroupResources,
   members: readonly ClassifiedVm[],
   zones: HostsByZone,
   { fixedName, family }: { fixedName?: string; family?: readonly ClassifiedVm[] },
@@ -252,6 +263,7 @@ function groupOf(
     count: vms.length,
     cpu: size.cpu,
     memory: formatGib(size.memory),
+    demand: resources.usage.demandOf(vms),
     usedMemory: usedShareOf(vms),
     reserved: reservedBy(vms, size),
     disk: diskOf(context, vms),
@@ -371,8 +383,8 @@ function reservedBy(vms: readonly Vm[], size: CpuMemorySize): object | undefined
  * `vm-2x8-high`. A group whose VMs share a placement rule may be named after that rule.
  */
 function nameOf({ groupNames }: ClusterWriteContext, member: ClassifiedVm, zone: string | undefined): string {
-  const { kind, role, apart, hosts, sizeClass } = member;
-  const suffixes = [zone, ...settingWordsOf(member), hosts && "bound"];
+  const { kind, role, apart, hosts, sizeClass, isBusy } = member;
+  const suffixes = [zone, ...settingWordsOf(member), hosts && "bound", isBusy && "busy"];
   const words =
     kind === "voters"
       ? [role]

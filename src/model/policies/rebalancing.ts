@@ -10,15 +10,15 @@ export interface RebalancingPolicy {
     | "above-mean"
     | "relative-deviation";
   /**
-   * The migration threshold of the "drs" strategy, from 1 (only rule violations and evacuations) to 5 (any
-   * gain).
+   * The migration threshold of the "drs" strategy, from 1 (only rule violations and evacuations) to 5 (the
+   * most moves).
    */
   readonly threshold: number;
   /**
    * The imbalance above which the rebalancer acts. The measure of imbalance depends on the strategy:
    * - "deviation": the standard deviation of the host loads.
-   * - "relative-deviation": their coefficient of variation.
-   * - "above-mean": one host's load minus the mean load.
+   * - "relative-deviation": their coefficient of variation, divided by its largest possible value.
+   * - "above-mean": one host's score minus the mean score.
    */
   readonly deviation: number;
   /**
@@ -59,6 +59,16 @@ export interface RebalancingPolicy {
   /** The CPU that one migration uses on its source and target together, in cores. */
   readonly migrationCpu: number;
   readonly movesPerRun: number;
+  /** The most migrations that balance load at the same time, or 0 for no limit. */
+  readonly movesAtOnce?: number;
+  /** Whether CPU usage is a share of a host's logical CPUs, and not of the cores that instances can use. */
+  readonly countsThreads?: boolean;
+  /** Whether a load counts the configured vCPUs and memory of instances, and not their usage. */
+  readonly countsAllocation?: boolean;
+  /** Whether the score of the "above-mean" strategy combines CPU and memory. */
+  readonly countsMemory?: boolean;
+  /** The seconds for which the descheduler spares an instance after its first migration. */
+  readonly cooldown?: number;
   /** The most instances that one run of the descheduler evicts from one host. */
   readonly evictionsPerHost?: number;
   /** Whether the unfinished migrations of earlier runs count against the limits of a run. */

@@ -50,7 +50,7 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
     isSlow ? on.onSlowNetwork : undefined,
     platform.policies(platform.values),
     rebalancing.policies(platform.values),
-    recovery.policies(platform.values, storage.store?.policies),
+    recovery.policies({ ...platform.values, rebalancing: rebalancing.name }, storage.store?.policies),
     policyDefaultsWithSource(
       {
         admission: admissionOf(spare),

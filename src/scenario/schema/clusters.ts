@@ -13,14 +13,9 @@ import { asMap, isMap, mapValues, type RawMap } from "../paths.ts";
 import { choiceTypeFor, platformType, rebalancingTypeFor } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
+import { cpuDemandType } from "./demand.ts";
 import { hostGroupType } from "./hosts.ts";
-import {
-  cpuDemandType,
-  EVICTION_MODES,
-  instanceGroupTypeFor,
-  placementRuleType,
-  sharesType,
-} from "./instances.ts";
+import { EVICTION_MODES, instanceGroupTypeFor, placementRuleType, sharesType } from "./instances.ts";
 import { map, mapOfNamedEntries, withCountShorthand } from "./maps.ts";
 import { type Money, moneyTypeFor } from "./money.ts";
 import { activeMemoryType, DEFAULT_ACTIVE_MEMORY, overloadThresholdsType } from "./overload.ts";

@@ -4,24 +4,16 @@
 
 import type { Platform, RecoveryOrRebalancingMethods } from "../../catalog/platforms/platform.ts";
 import { assumed, type DefaultTree, mergeDefaults, sourced } from "../../catalog/sourced-default.ts";
-import type { CpuDemandProfile } from "../../model/instances.ts";
-import { HOUR } from "../../text/units.ts";
-import { isMap, withoutUndefined } from "../paths.ts";
+import { isMap } from "../paths.ts";
 import { choiceTypeFor } from "./choices.ts";
 import { InvalidValueError } from "./config-node.ts";
+import { groupDemandType } from "./demand.ts";
 import { failureModesTypeFor } from "./failures.ts";
 import { map } from "./maps.ts";
 import { activeMemoryType } from "./overload.ts";
 import { instanceLocationsType } from "./places.ts";
 import { preferencesType } from "./preferences.ts";
-import {
-  bandwidth,
-  byteSizeType,
-  parseQuantity,
-  percentage,
-  quantity,
-  resourceReservation,
-} from "./quantities.ts";
+import { bandwidth, byteSizeType, percentage, quantity, resourceReservation } from "./quantities.ts";
 import { nameAtPathListType } from "./reference.ts";
 import { storageTypeFor } from "./storage.ts";
 import { durationDistribution } from "./time.ts";
@@ -42,62 +34,12 @@ import {
 
 export const INSTANCE_PRIORITIES = ["highest", "high", "medium", "low", "lowest"] as const;
 
-/** The time of day at which CPU demand peaks, in seconds: early afternoon. */
-const PEAK = 14 * HOUR;
-/** The hour-to-hour autocorrelation of the noise in CPU demand. It is high because load changes slowly. */
-const CORRELATION = 0.9;
-/**
- * The standard deviation of the random noise in CPU demand, as a fraction of the noise-free demand at that
- * time of day.
- */
-const NOISE = 0.2;
-
-/**
- * The type of `demand`, the utilization of an instance's vCPUs: `20%..40%` from night to day, or a constant
- * `30%`.
- */
-export const cpuDemandType: SchemaType<CpuDemandProfile> = value(
-  "a CPU utilization: 20%..40% from night to day, or a constant 30%",
-  { type: "string", examples: ["20%..40%", "30%"] },
-  profileOf,
-);
-
-const demandShape = map({
-  mean: optional(percentage, "mean CPU utilization"),
-  daily: optional(percentage, "swing between night and day, as a share of the mean on either side"),
-  peak: optional(quantity("duration", { most: 24 * HOUR }), "time of day of the highest demand"),
-  noise: optional(quantity("percentage", { most: 10 }), "standard deviation, as a share of the demand"),
-  correlation: optional(
-    quantity("percentage", { most: 0.999999 }),
-    "correlation of the noise from hour to hour",
-  ),
-});
-
 /** The type of `shares`: a level, or the number of CPU shares per vCPU. */
 export const sharesType: SchemaType<"low" | "normal" | "high" | number> = either(
   word("low", "normal", "high"),
   count(),
   (written) => typeof written === "string",
 );
-
-function profileOf(written: unknown): CpuDemandProfile {
-  const parts = String(written).split("..");
-  if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
-    const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");
-    // Parse the range with the missing % signs added, so that any other error in the range is reported first.
-    profileOf(withUnits);
-    throw new InvalidValueError(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
-  }
-  const [night, day = night] = parts.map((part) => parseQuantity(part.trim(), "percentage", { most: 1 }));
-  if (night > day)
-    throw new InvalidValueError(
-      "the nighttime utilization comes first and must not exceed the daytime one: 20%..40%",
-    );
-  const rounded = (number: number) => Number(number.toPrecision(12));
-  const mean = rounded((night + day) / 2);
-  const daily = mean === 0 ? 0 : rounded((day - night) / 2 / mean);
-  return { mean, daily, peak: PEAK, noise: night === day ? 0 : NOISE, correlation: CORRELATION };
-}
 
 const place: SchemaType<string> = value(
   "a failure domain: host, rack, room",
@@ -241,8 +183,8 @@ const settingsOn = (platform: Platform) =>
     eviction: optional(word(...EVICTION_MODES), "overrides the cluster's `eviction`"),
     migration: optional(word("none"), "`none` disables live migration"),
     demand: optional(
-      either(cpuDemandType, demandShape, (written) => !isMap(written)),
-      "overrides the cluster's `demand`, or parts of it: `demand: {mean: 30%, daily: 40%, peak: 14h, noise: 20%, correlation: 90%}`",
+      groupDemandType,
+      "overrides the cluster's `demand`, or parts of it: `demand: {mean: 30%, daily: 40%, peak: 14h, noise: 65%, correlation: 57%}`; `demand: {factor: 2}` doubles the mean",
     ),
     activeMemory: optional(activeMemoryType, "overrides the cluster's `activeMemory`"),
     pool: optional(text, "resource pool"),
@@ -287,14 +229,6 @@ export const placementRuleType: typeof ruleKeys = {
 };
 
 export type InstanceGroupSpec = SchemaValueOf<ReturnType<typeof settingsOn>>;
-
-/** Returns the CPU demand of a group. What the group leaves open is as in its cluster. */
-export function cpuDemandOf(
-  cluster: { readonly demand: CpuDemandProfile },
-  { demand }: InstanceGroupSpec,
-): CpuDemandProfile {
-  return { ...cluster.demand, ...withoutUndefined(demand ?? {}) };
-}
 
 /**
  * Returns the recovery options that an instance group can select: `none` and `people` (manual recovery). The

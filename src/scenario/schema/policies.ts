@@ -281,7 +281,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     threshold: policy(
       count(1, 5),
       1,
-      "DRS migration threshold, from 1 (rule violations and evacuation only) to 5 (any improvement)",
+      "DRS migration threshold, from 1 (rule violations and evacuation only) to 5 (the most moves)",
     ),
     deviation: policy(
       percentage,
@@ -300,7 +300,11 @@ export const POLICY_SETTINGS: PolicySettings = {
       "host load below which the low-utilization strategy counts a host as underutilized",
     ),
     podsPerHost: policy(count(0), 0, "number of instances at which the descheduler counts a host as full"),
-    loopLimit: policy(duration, "1d", "duration of an eviction loop until operators exempt its instances"),
+    loopLimit: policy(
+      duration,
+      "1d",
+      "duration of an eviction loop until operators exempt instances without a cooldown",
+    ),
     repairsRules: does("rebalancing migrates instances that violate placement rules"),
     skipsSoftRules: does("rebalancing repairs only required placement rules"),
     evictsForPreferences: does("the descheduler evicts instances that are not on their preferred hosts"),
@@ -319,6 +323,15 @@ export const POLICY_SETTINGS: PolicySettings = {
     evictionsPerHost: policy(count(), 1_000_000, "maximum evictions from one host per descheduler run"),
     countsPendingEvictions: does("unfinished evictions count against the limits of a descheduler run"),
     movesPerRun: policy(count(), 1, "maximum migrations per rebalancing pass"),
+    movesAtOnce: policy(count(0), 0, "maximum concurrent migrations that balance load, or 0 for no limit"),
+    countsThreads: does("CPU load is a share of a host's logical CPUs instead of its usable cores"),
+    countsAllocation: does("load counts the configured vCPUs and memory of instances instead of their usage"),
+    countsMemory: does("the above-mean strategy scores hosts by CPU and memory"),
+    cooldown: policy(
+      duration,
+      "0s",
+      "time after a migration without eviction, which doubles with each repeat",
+    ),
   },
   maintenance: {
     work: takes("maintenance time of a drained host, including patching, reboot and rejoining"),

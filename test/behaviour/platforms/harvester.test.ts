@@ -1,5 +1,5 @@
 /**
- * Timelines of SUSE Harvester 1.7, checked against the timings in its sources:
+ * Timelines of SUSE Harvester 1.10, checked against the timings in its sources:
  * - A node becomes NotReady 40 to 55 s after it dies (grace period of 50 s; kubernetes issues 121793,
  *   127352).
  * - Its VMs are asked to migrate 15 s later, and it is marked out of service after another 180 s (harvester

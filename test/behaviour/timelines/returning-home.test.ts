@@ -143,15 +143,13 @@ describe("an instance that the platform migrates", () => {
         "between-3": vms(2, idle),
       },
       rebalancing: { drs: { threshold: 4 } },
-      policies: { rebalancing: { interval: "1m" } },
+      policies: { rebalancing: { interval: "7d" } },
     });
     const timeline = createTimeline(cluster).run();
-    const moved = timeline.since(0, /rebalancing/, 3600);
-    expect(moved).toEqual([
-      "70 third-1 migrates to b-01: rebalancing",
-      "70 second-1 migrates to c-01: rebalancing",
-    ]);
-    expect(timeline.since(T, /third-1 (starts|migrates)|second-1 migrates/)).toEqual([
+    const moved = timeline.since(0, /rebalancing/, T);
+    // One move lowers the load from 38 % to 25 %, which is below the limit of 30 %.
+    expect(moved).toEqual(["604810 third-1 migrates to b-01: rebalancing"]);
+    expect(timeline.since(T, /third-1 (starts|migrates)/)).toEqual([
       "28 third-1 starts on a-01",
       "3610 third-1 migrates to b-01: return",
     ]);

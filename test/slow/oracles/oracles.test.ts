@@ -919,48 +919,15 @@ describe("leader election", () => {
 });
 
 describe("balancing", () => {
-  test("imbalance, priority and tolerated imbalance match worked examples", () => {
+  test("the imbalance matches worked examples", () => {
     near(balancing.imbalance([0.2, 0.4, 0.6, 0.8]), Math.sqrt(0.05));
     expect(balancing.imbalance([0.5, 0.5])).toBe(0);
-    expect(balancing.movePriority(0.1, 4)).toBe(4); // The priority is 6 - ceil(2).
-    expect(balancing.movePriority(0.101, 4)).toBe(3);
-    expect(balancing.movePriority(0, 4)).toBe(6);
-    near(balancing.toleratedImbalance(3, 4), 0.1);
-    expect(balancing.toleratedImbalance(5, 9)).toBe(0);
   });
 
-  test("a move is made exactly when the imbalance exceeds the tolerated value", () => {
-    for (const threshold of [1, 2, 3, 4, 5])
-      for (const hosts of [2, 3, 4, 9, 16]) {
-        const edge = balancing.toleratedImbalance(threshold, hosts);
-        expect(balancing.movePriority(edge + 1e-6, hosts)).toBeLessThanOrEqual(threshold);
-        if (edge > 0) expect(balancing.movePriority(edge - 1e-6, hosts)).toBeGreaterThan(threshold);
-      }
-  });
-
-  test("the fewest moves from one host match worked examples", () => {
-    expect(balancing.compositions(4, 3)).toHaveLength(15);
-    // With 6 instances on one of 3 hosts, the even (2,2,2) takes 4 moves. One move gives (5,1,0), with a
-    // deviation of sqrt(14/3) = 2.16, and two give (4,1,1), with sqrt(2).
-    expect(balancing.fewestMovesFromOneHost(6, 3, 1, 0)).toBe(4);
-    expect(balancing.fewestMovesFromOneHost(6, 3, 1, 1.42)).toBe(2);
-    // Three moves give (3,2,1) or (3,1,2), with a deviation of sqrt(2/3).
-    expect(balancing.fewestMovesFromOneHost(6, 3, 1, 1.41)).toBe(3);
-    expect(balancing.fewestMovesFromOneHost(5, 2, 0.1, 0)).toBe(-1);
-    expect(balancing.fewestMovesFromOneHost(5, 2, 0.1, 0.05)).toBe(2);
-  });
-
-  test("the greedy balancer needs no more moves than the optimum", () => {
-    for (const counts of [
-      [8, 0, 0, 0],
-      [5, 3, 0],
-      [7, 1, 1, 4],
-      [2, 2, 2],
-    ])
-      for (const tolerated of [0, 0.05, 0.1, 0.2])
-        expect(balancing.greedyMoves(counts, 0.1, tolerated)).toBe(
-          balancing.fewestMoves(counts, 0.1, tolerated),
-        );
+  test("the moves of DRS match worked examples", () => {
+    // A host at 80 % sheds three instances of 10 % to reach 50 %, and a fourth to be even with the other.
+    const moves = [1, 2, 3, 4].map((threshold) => balancing.drsMovesFromOneHost(8, 2, 10, threshold));
+    expect(moves).toEqual([0, 1, 3, 4]);
   });
 });
 

@@ -92,7 +92,7 @@ describe("an OpenStack import", () => {
     expect(at("clusters.cloud.instances.vm-8x16-az-b")).toMatchObject({ count: 10, in: { "az-b": 10 } });
     // A host has 48 vCPUs on 16 cores, so the overcommit ratio is 4. Half of the 64 cores is 18 % of the 174
     // vCPUs.
-    expect(at("clusters.cloud")).toMatchObject({ overcommit: { cpu: 4 }, demand: "18%" });
+    expect(at("clusters.cloud")).toMatchObject({ overcommit: { cpu: 4 }, demand: "15%..18.4%" });
   });
 
   test("gives the same estate for the output formats of older and newer clients", async () => {
@@ -357,7 +357,7 @@ describe("a Proxmox import", () => {
     expect(leftOut).toBe("1 powered off, 1 template");
     expect(at("clusters.proxmox")).toMatchObject({
       storage: "ceph",
-      demand: "10%",
+      demand: "8.2%..10%",
       instances: {
         "vm-4x8-bound": { count: 1, in: ["pve1", "pve2", { pve2: 1 }] },
         "vm-4x8-no-ha-evict-restart": { recovery: "people" },

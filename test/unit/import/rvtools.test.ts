@@ -2,10 +2,13 @@
  * Imports RVTools exports in all their formats, with and without govc output, and compares the result with
  * the site that they describe.
  */
+
 import { describe, expect, test } from "vitest";
 import { hostName, type SiteVm, siteSheets, siteVms } from "../../../bench/inputs/site.ts";
 import { csv, type Rows, workbook } from "../../../bench/inputs/workbook.ts";
+import { peakCpuOf } from "../../../src/model/overload.ts";
 import { mapValues } from "../../../src/scenario/paths.ts";
+import { sum } from "../../../src/statistics/sum.ts";
 import { ciTest, nightlyTest } from "../../support/cases.ts";
 import { totalsOf, useImport } from "./imported.ts";
 
@@ -57,8 +60,8 @@ ciTest("a workbook yields the site's hosts, cores, memory, VMs, rules, HA and DR
 });
 
 describe("the CPU demand", () => {
-  ciTest("comes from the hosts' usage: 12 % of 192 cores is 9 % of 244 vCPUs", async () => {
-    expect((await imported(asWorkbook(SHEETS))).at("clusters.prod.demand")).toBe("9%");
+  ciTest("comes from the hosts' usage: 12 % of 192 cores is a peak of 9.4 % of 244 vCPUs", async () => {
+    expect((await imported(asWorkbook(SHEETS))).at("clusters.prod.demand")).toBe("7.7%..9.4%");
   });
 
   test("comes from the VMs' usage, 500 of 2,500 MHz, if the hosts' usage is missing", async () => {
@@ -66,15 +69,30 @@ describe("the CPU demand", () => {
       (await imported(asWorkbook({ ...SHEETS, vHost: without(SHEETS.vHost, "CPU usage %") }))).at(
         "clusters.prod.demand",
       ),
-    ).toBe("20%");
+    ).toBe("16.4%..20%");
   });
 
   test("is limited to what the hosts can serve if both usages are missing", async () => {
     const vHost = changed(without(SHEETS.vHost, "CPU usage %"), "# Cores", () => 16);
     // Half of the 96 cores is 20 % of the 244 vCPUs.
     expect((await imported(asWorkbook({ vInfo: SHEETS.vInfo, vHost }))).at("clusters.prod.demand")).toBe(
-      "20%",
+      "16.1%..19.7%",
     );
+  });
+
+  test("is that of each class of VMs, and follows an edit of the cluster's demand", async () => {
+    // Of the VMs with 2 vCPUs, three are fully used. All other VMs use 20 %.
+    const isBusy = (row) => row >= 31 && row <= 33;
+    const vCPU = changed(SHEETS.vCPU, "Overall", (cell, row) => (isBusy(row) ? 5000 : cell));
+    const { model, at } = await imported(asWorkbook({ ...SHEETS, vCPU }));
+    const meanOf = (name) => model.groups.find((group) => group.name === `prod/${name}`).demand.mean;
+    expect(at("clusters.prod.instances.vm-2x8-busy.count")).toBe(3);
+    expect(meanOf("vm-2x8-busy") / meanOf("vm-2x8")).toBeCloseTo(5, 1);
+    expect(Object.keys(at("clusters.prod.instances.vm-2x8-busy.demand"))).toEqual(["factor"]);
+    // The hosts report 12 % of 192 cores.
+    const peaks = model.clusters[0].instances.map((vm) => peakCpuOf(model.groups[model.instances[vm].group]));
+    expect(sum(peaks)).toBeCloseTo(0.12 * 192, 0);
+    expect(model.groups.map(({ demand }) => demand.noise)).not.toContain(0);
   });
 });
 

@@ -22,7 +22,7 @@ test.each(REBALANCERS)("on %s, %s takes an interval and a limit of moves", (plat
 });
 
 test.each([
-  ["openstack", "watcher", "", { deviation: 0.1, movesPerRun: 10, interval: 3600 }],
+  ["openstack", "watcher", "", { deviation: 0.1, movesPerRun: 1_000_000, movesAtOnce: 2, interval: 3600 }],
   ["openstack", "watcher", "threshold: 5%", { deviation: 0.05 }],
   ["openstack", "watcher", "strategy: workload_balance", { above: 0.25, movesPerRun: 1 }],
   [

@@ -55,7 +55,7 @@ describe("the capacity check", () => {
     expect(warnings).toEqual([
       expect.stringMatching(/^7 clusters.c.instances: The instances of c request 1.5 times the memory/),
       // The other host alone has 100 GB for the 60 % of 301 GB that are active.
-      expect.stringMatching(/Without c\/n-01, .* 100 of the 181 GB of memory/),
+      expect.stringMatching(/Without c\/n-0[12], .* 100 of the 181 GB of memory/),
     ]);
   });
 

@@ -59,7 +59,7 @@ describe("unmet CPU demand", () => {
       }
       unmet += Math.max(0, demanded - 5) / hours;
     }
-    const { activity } = oneHost(5, "40%..80%", {}, 200);
+    const { activity } = oneHost(5, "40%..80%", { noise: 0.2, correlation: 0.9 }, 200);
     expectMean(
       Array.from(activity.unmet_cpu_core_s, (sum) => sum / (20 * DAY)),
       unmet,

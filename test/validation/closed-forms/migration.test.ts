@@ -7,7 +7,7 @@ import {
 import type { Model } from "../../../src/model/model.ts";
 import type { Policies } from "../../support/policies.ts";
 import { simulate } from "../../support/simulate.ts";
-import { fewestMovesFromOneHost, greedyMoves, imbalance, toleratedImbalance } from "../oracles/balancing.ts";
+import { drsMovesFromOneHost } from "../oracles/balancing.ts";
 import { type Guest, preCopy } from "../oracles/precopy.ts";
 import {
   leftUnconverged,
@@ -264,19 +264,10 @@ clusters:
   ])(
     "makes the fewest moves that balance $busy instances of $demand % demand at threshold $threshold",
     ({ busy, demand, threshold }) => {
-      const load = (2 * demand) / 100 / 16;
-      const tolerated = toleratedImbalance(threshold, HOSTS);
-      const atFirst = [busy, 0, 0, 0];
-      const result = simulate(lopsided(busy, demand, threshold), 1, { checked: true });
-      const counts = [...atFirst];
-      result.migrations.source.forEach((source, i) => {
-        counts[source]--;
-        counts[result.migrations.target[i]]++;
-      });
-      const moves = result.activity.rebalancing_moves[0];
-      expect(moves).toBe(greedyMoves(atFirst, load, tolerated));
-      expect(moves).toBe(fewestMovesFromOneHost(busy, HOSTS, load, tolerated));
-      expect(imbalance(counts.map((count) => count * load))).toBeLessThanOrEqual(tolerated + 1e-9);
+      const { activity } = simulate(lopsided(busy, demand, threshold), 1, { checked: true });
+      expect(activity.rebalancing_moves[0]).toBe(
+        drsMovesFromOneHost(busy, HOSTS, (2 * demand) / 16, threshold),
+      );
     },
   );
 

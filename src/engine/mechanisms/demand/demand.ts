@@ -145,12 +145,10 @@ export class CpuDemandTracker implements Mechanism {
 
   /**
    * Skips the hourly CPU demand updates of `cluster`, for speed. The updates resume in the first hour with an
-   * overloaded host or unbalanced loads, or at the end of the day. The load of the cluster's i-th host is:
-   * load[i] = precomputed demand in cores * perCore[i]
-   * Loads are unbalanced if their standard deviation reaches `deviation`. Only the `count` hosts whose
-   * `perCore[i]` is not 0 are included.
+   * overloaded host or a load above `limit`, or at the end of the day. The load of the cluster's i-th host is
+   * its demand in cores times `perCore[i]`.
    */
-  rest(cluster: number, perCore: Float64Array, count: number, deviation: number): void {
+  rest(cluster: number, perCore: Float64Array, limit: number): void {
     const { model, engine } = this.context;
     const { forecast } = this;
     if (this.unmet[cluster] > 0 || !engine.queue.isPending(this.timer + cluster)) return;
@@ -168,18 +166,14 @@ export class CpuDemandTracker implements Mechanism {
     let step = first;
     for (; step < end; step++) {
       let demanded = 0;
-      let sum = 0;
-      let squares = 0;
-      for (let i = 0; i < hosts.length; i++) {
+      let i = 0;
+      for (; i < hosts.length; i++) {
         const host = hosts[i];
         const demand = hourly[steps * host + step];
-        const load = demand * perCore[i];
+        if (demand > cores[host] || demand * perCore[i] > limit) break;
         demanded += demand;
-        sum += load;
-        squares += load * load;
-        if (demand > cores[host]) squares += Infinity;
       }
-      if (!(squares - (sum * sum) / count < count * deviation * deviation)) break;
+      if (i < hosts.length) break;
       this.demandedAt[DEMAND_STEPS_PER_DAY * cluster + step] = demanded;
     }
     if (step === first) return;
@@ -233,7 +227,7 @@ export class CpuDemandTracker implements Mechanism {
     this.recompute(cluster);
     // `rest` looks ahead for uneventful hours whose demand updates can be skipped. That work is probably
     // wasted on a cluster that changed in the last hour, because such a cluster tends to change again.
-    if (!isRebalanced(spec) && this.wasWoken[cluster] === 0) this.rest(cluster, this.noLoads, 1, Infinity);
+    if (!isRebalanced(spec) && this.wasWoken[cluster] === 0) this.rest(cluster, this.noLoads, Infinity);
     this.wasWoken[cluster] = 0;
   }
 

@@ -3,13 +3,15 @@
  * can attach. A volume stays attached while any pod of its replica is bound to the node, even a terminating
  * pod on a dead node. Once that pod is gone, the volume is detached if the kubelet confirms the unmount, the
  * node is out of service, or Longhorn releases the volume. Otherwise the volume is detached by force after
- * six minutes. Neither step begins while the CSI controller or the API that it calls is down.
+ * six minutes. Neither step begins while the CSI controller or the API that it calls is down, and a disk
+ * of a VM stays while its hypervisor is (held-disks.ts).
  */
 
 import { NONE } from "../../../kernel/none.ts";
 import type { KubernetesSettings } from "../../../model/kubernetes.ts";
 import type { MechanismContext } from "../context.ts";
 import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
+import { HeldDisks } from "./held-disks.ts";
 import type { NodeController } from "./node-controller.ts";
 import { POD_BOUND, PODS_PER_REPLICA, type PodTable } from "./pod-table.ts";
 import type { PodReplicaSynchronizer } from "./replica-states.ts";
@@ -30,6 +32,8 @@ const ATTACHED = 2;
 /** The state of a volume that no pod on its node needs, but whose unmount has not been confirmed. */
 const ABANDONED = 3;
 const DETACHING = 4;
+/** The state of a volume that its hypervisor refuses to detach. */
+const HELD = 5;
 
 interface AttachmentDeps {
   readonly planes: ControlPlaneTracker;
@@ -41,6 +45,7 @@ interface AttachmentDeps {
 }
 
 export class VolumeAttachments {
+  readonly heldDisks: HeldDisks;
   private readonly context: MechanismContext;
   private readonly deps: AttachmentDeps;
   private readonly checkTimers: ControllerTimers;
@@ -61,6 +66,7 @@ export class VolumeAttachments {
     this.stepTimers = deps.planes.instanceTimers((replica) => this.endStep(replica));
     this.status = engine.arrays.uint8(model.instances.length);
     this.node = engine.arrays.int32(model.instances.length).fill(NONE);
+    this.heldDisks = new HeldDisks(context, this.node, (replica) => this.podsChanged(replica));
     this.awaited = engine.arrays.int32(model.instances.length).fill(NONE);
     this.replicasIn = model.clusters.map(({ instances }) =>
       instances.filter((instance) => state.groupOf(instance).workload?.attachesVolume),
@@ -122,14 +128,20 @@ export class VolumeAttachments {
     return this.awaited[replica];
   }
 
+  /** Returns the hypervisor that refuses to detach the volume of `replica`, or -1. */
+  hypervisorHolding(replica: number): number {
+    return this.status[replica] === HELD ? this.heldDisks.hypervisorHolding(replica) : NONE;
+  }
+
   private check(replica: number): void {
     const { events } = this.context;
     const { nodes, isOutOfService } = this.deps;
     const status = this.status[replica];
     const node = this.node[replica];
     if (this.awaited[replica] !== NONE) this.beginOperation(replica, status);
+    else if (status === HELD) this.beginOperation(replica, DETACHING);
     else if (status === DETACHED) this.attach(replica);
-    if (status === DETACHING || this.awaited[replica] !== NONE) this.announceWait(replica);
+    if (status >= DETACHING || this.awaited[replica] !== NONE) this.announceWait(replica);
     if (status !== ATTACHED && status !== ABANDONED) return;
     if (this.hasPodOn(replica, node)) {
       this.stepTimers.cancel(replica);
@@ -172,8 +184,10 @@ export class VolumeAttachments {
   private beginOperation(replica: number, status: number): void {
     const { attach, detach } = this.settingsOf(replica);
     this.awaited[replica] = this.deps.startNeeds.holdVolume(replica);
-    const seconds = status === ATTACHING ? attach : detach;
-    this.beginStep(replica, status, this.awaited[replica] === NONE ? seconds : Infinity);
+    if (this.awaited[replica] !== NONE) this.beginStep(replica, status, Infinity);
+    else if (status === ATTACHING) this.beginStep(replica, status, attach);
+    else if (this.heldDisks.hold(replica)) this.beginStep(replica, HELD, Infinity);
+    else this.beginStep(replica, status, detach);
   }
 
   private beginStep(replica: number, status: number, seconds: number): void {
@@ -184,7 +198,8 @@ export class VolumeAttachments {
 
   private endStep(replica: number): void {
     if (this.status[replica] === ABANDONED) {
-      this.context.events.noted("volume forced off", replica, this.node[replica]);
+      if (this.heldDisks.hypervisorHolding(replica) === NONE)
+        this.context.events.noted("volume forced off", replica, this.node[replica]);
       this.beginOperation(replica, DETACHING);
       if (this.awaited[replica] !== NONE) this.announceWait(replica);
       return;

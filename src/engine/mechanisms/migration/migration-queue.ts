@@ -5,11 +5,13 @@
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
 import type { MechanismContext } from "../context.ts";
+import { type MigrationReason, REBALANCING_MIGRATION } from "./outcomes.ts";
 
 /** The migrations that wait in a `MigrationQueue`, each identified by its instance. */
 export interface QueuedMigrations {
   readonly source: Int32Array;
   readonly target: Int32Array;
+  reasonOf(instance: number): MigrationReason;
   /** Returns whether migrations wait for the network of `host` to return. */
   isAwaited(host: number): boolean;
   isStillPossible(instance: number): boolean;
@@ -31,6 +33,8 @@ export class MigrationQueue {
   private readonly outbound: Int32Array;
   /** For each cluster, the number of migrations that have started and not yet ended. */
   private readonly active: Int32Array;
+  /** For each cluster, how many of the active migrations balance load. */
+  private readonly rebalancing: Int32Array;
   private readonly queued: QueueSet;
 
   constructor(context: MechanismContext, migrations: QueuedMigrations) {
@@ -45,12 +49,18 @@ export class MigrationQueue {
     this.activeOnHost = arrays.int32(model.hosts.length);
     this.outbound = arrays.int32(model.hosts.length);
     this.active = arrays.int32(model.clusters.length);
+    this.rebalancing = arrays.int32(model.clusters.length);
     this.queued = new QueueSet(arrays, model.clusters.length, model.instances.length);
   }
 
   /** Returns the number of active migrations to or from `host`. */
   activeOn(host: number): number {
     return this.activeOnHost[host];
+  }
+
+  /** Returns the number of active migrations that balance the load of `cluster`. */
+  rebalancingIn(cluster: number): number {
+    return this.rebalancing[cluster];
   }
 
   /** Starts the migration of `instance` if a slot is free, and otherwise queues it. */
@@ -128,13 +138,20 @@ export class MigrationQueue {
   }
 
   private mayBegin(instance: number): boolean {
-    const maxPerHost = this.maxPerHost[this.context.state.clusterOf(instance)];
+    const cluster = this.context.state.clusterOf(instance);
+    const { movesAtOnce } = this.context.model.clusters[cluster].rebalancing;
+    if (movesAtOnce && this.rebalancing[cluster] >= movesAtOnce && this.isRebalancing(instance)) return false;
+    const maxPerHost = this.maxPerHost[cluster];
     const source = this.migrations.source[instance];
     return (
       this.hasSlotAt(source) &&
       this.activeOnHost[source] < maxPerHost &&
       this.activeOnHost[this.migrations.target[instance]] < maxPerHost
     );
+  }
+
+  private isRebalancing(instance: number): boolean {
+    return this.migrations.reasonOf(instance) === REBALANCING_MIGRATION;
   }
 
   private begin(instance: number): void {
@@ -147,6 +164,8 @@ export class MigrationQueue {
     this.activeOnHost[source] += change;
     this.activeOnHost[this.migrations.target[instance]] += change;
     this.outbound[source] += change;
-    this.active[this.context.state.clusterOf(instance)] += change;
+    const cluster = this.context.state.clusterOf(instance);
+    this.active[cluster] += change;
+    if (this.isRebalancing(instance)) this.rebalancing[cluster] += change;
   }
 }

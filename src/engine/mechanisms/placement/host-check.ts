@@ -5,7 +5,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import { type HostSize, hostSizeRefusal } from "../../../model/host-size.ts";
 import type { Host } from "../../../model/hosts.ts";
-import type { InstanceGroup } from "../../../model/instances.ts";
+import { type InstanceGroup, usedBytesOf } from "../../../model/instances.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
 import type { PlacementRule } from "../../../model/rules.ts";
 import { isTiedToFirstArray } from "../../../model/structure/disk-arrays.ts";
@@ -30,7 +30,6 @@ export const HARD_RULES_ONLY: PlacementRuleFilter = ({ must }) => must;
 type Claim = Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "localDisk">;
 
 const localDiskOf = ({ localDisk }: InstanceGroup): number | undefined => localDisk;
-const usedBytesOf = ({ memory, usedMemory = 1 }: InstanceGroup): number => memory * usedMemory;
 
 function ordinaryInstances({ model, state }: MechanismContext): Uint8Array {
   const isOrdinary = new Uint8Array(model.instances.length);

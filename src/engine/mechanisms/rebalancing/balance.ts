@@ -22,13 +22,8 @@ import { HARD_RULES_ONLY } from "../placement/host-check.ts";
 import type { HostSelector } from "../placement/placement.ts";
 import { SOFT_RULE_RANK, type SoftRuleRanks } from "../placement/preferences.ts";
 import type { DeschedulerEvictions } from "./evictions.ts";
+import { HostMeter } from "./host-meter.ts";
 import { EXCLUDED_HOST_LOAD, HostLoads } from "./loads.ts";
-
-/**
- * The number of rounding units in a host's capacity. Its reserved fraction is rounded to a multiple of 1 /
- * SHARE_UNITS, so that rounding errors in sums do not break ties.
- */
-const SHARE_UNITS = 1e10;
 
 /**
  * The largest fraction of a cluster's hosts that `targetsFor` sorts separately. If an instance may run on at
@@ -39,6 +34,9 @@ const NARROW = 1 / 8;
 const FEW_PLACES = 16;
 const NO_TARGETS = new Int32Array(0);
 
+/** The entry of `memoryUsage` for a host that has changed. */
+export const UNMEASURED = -1;
+
 /** A rebalancing strategy, which proposes migrations within one cluster. */
 export interface RebalancingMoveFinder {
   /** Resets the strategy's state at the start of a rebalancing run. */
@@ -48,8 +46,8 @@ export interface RebalancingMoveFinder {
    * The caller is expected to make the move.
    */
   find(): boolean;
-  /** Returns the standard deviation of host CPU loads up to which the strategy makes no move. */
-  tolerated?(): number;
+  /** The CPU load up to which a host sheds no instance, if the strategy has such a limit. */
+  readonly loadLimit?: number;
   /** Returns whether a move would cause more contention than it relieves. */
   wouldOverload?(instance: number, host: number): boolean;
   /**
@@ -76,11 +74,8 @@ export class ClusterLoadView {
   readonly policy: RebalancingPolicy;
   /** The hosts of the cluster. A host's position is its index in this array. */
   readonly hosts: Int32Array;
-  /**
-   * The host loads as of the last `measure`. A load is CPU demand divided by cores. The relative-deviation
-   * strategy adds the used fraction of memory. The low-utilization strategy instead takes the largest of the
-   * reserved fractions of CPU, memory and pods.
-   */
+  readonly meter: HostMeter;
+  /** The host loads as of the last `measure`. */
   readonly loads: HostLoads;
   /**
    * A cache for the rebalancing strategies, indexed by a host's position in the cluster. It holds the
@@ -88,22 +83,17 @@ export class ClusterLoadView {
    * entry is reset to 0 when the host's load changes.
    */
   readonly minGap: Float64Array;
-  private readonly isByClaims: boolean;
+  /** A cache of the used fraction of the memory at each position, which DRS fills. */
+  readonly memoryUsage: Float64Array;
   private readonly usable: ReadonlySet<number>;
-  /**
-   * The used fraction of each host's memory, indexed by its position in `hosts`. It is undefined if the
-   * strategy does not count memory usage.
-   */
-  private readonly memoryShare: Float64Array | undefined;
-  /** The result of the last call of `claimsOn`. */
-  private readonly claims = new Float64Array(3);
   /** The lowest load among the hosts of each index that `targetsFor` has used since the last `measure`. */
   private readonly lowestLoads = new Map<CapacityIndex, number>();
   /** The index of the simulated hour in which the host loads were last measured, in a one-element array. */
   private readonly step: Int32Array;
   private readonly isEnforced: PlacementRuleFilter = ({ must }) => must || repairsSoftRules(this.policy);
 
-  constructor({ model, engine, state }: MechanismContext, uses: RebalancingDependencies, cluster: number) {
+  constructor(context: MechanismContext, uses: RebalancingDependencies, cluster: number) {
+    const { model, engine, state } = context;
     const { hosts, rebalancing } = model.clusters[cluster];
     this.state = state;
     this.uses = uses;
@@ -111,14 +101,12 @@ export class ClusterLoadView {
     this.policy = rebalancing;
     this.hosts = Int32Array.from(hosts);
     this.usable = usableHosts(model, cluster);
-    this.loads = new HostLoads(
-      engine.arrays,
-      hosts.map((host) => model.hosts[host].cores),
-      (a, b) => state.ranks.compare(hosts[a], hosts[b]),
+    this.meter = new HostMeter(context, uses.demand, cluster);
+    this.loads = new HostLoads(engine.arrays, this.meter.cpus, (a, b) =>
+      state.ranks.compare(hosts[a], hosts[b]),
     );
     this.minGap = engine.arrays.float64(hosts.length);
-    this.isByClaims = rebalancing.strategy === "low-utilization";
-    if (rebalancing.strategy === "relative-deviation") this.memoryShare = engine.arrays.float64(hosts.length);
+    this.memoryUsage = engine.arrays.float64(hosts.length).fill(UNMEASURED);
     this.step = engine.arrays.int32(1);
   }
 
@@ -128,14 +116,13 @@ export class ClusterLoadView {
     if (this.lowestLoads.size > 0) this.lowestLoads.clear();
     this.uses.demand.wake(cluster);
     const step = this.uses.demand.forecast.steps[cluster];
-    if (step !== this.step[0] && !this.isByClaims) this.measureAll();
+    if (step !== this.step[0] && this.meter.followsDemand) this.measureAll();
     this.step[0] = step;
     for (let host = state.changedHosts.pop(cluster); host !== NONE; host = state.changedHosts.pop(cluster)) {
       const position = state.positionOf(host);
       this.minGap[position] = 0;
-      if (!this.takesPart(host)) this.loads.set(position, EXCLUDED_HOST_LOAD);
-      else if (this.isByClaims) this.loads.set(position, this.claimedShare(host));
-      else this.loads.set(position, this.usageOf(host, position));
+      this.memoryUsage[position] = UNMEASURED;
+      this.loads.set(position, this.takesPart(host) ? this.meter.loadOf(host, position) : EXCLUDED_HOST_LOAD);
     }
   }
 
@@ -145,52 +132,20 @@ export class ClusterLoadView {
   }
 
   /**
-   * Returns the load that `instance` contributes on the host at `position`: its fraction of the host's CPU
-   * plus its fraction of the host's memory.
-   */
-  usageAt(instance: number, position: number): number {
-    const { cores, memory } = this.state.model.hosts[this.hosts[position]];
-    return this.demandOf(instance) / cores + this.state.groupOf(instance).memory / memory;
-  }
-
-  /**
-   * Returns the load of `host` for strategies that measure usage rather than reservations. It is the used
-   * fraction of CPU, plus that of memory if the strategy counts memory.
-   */
-  private usageOf(host: number, position: number): number {
-    const { state, memoryShare } = this;
-    const cpuShare = this.demandOn(host) / this.loads.cores[position];
-    if (memoryShare === undefined) return cpuShare;
-    let bytes = 0;
-    for (let instance = state.firstOn[host]; instance !== NONE; instance = state.nextOn[instance]) {
-      if (state.targetOf[instance] === NONE) bytes += state.groupOf(instance).memory;
-    }
-    for (
-      let instance = state.arriving.first(host);
-      instance !== NONE;
-      instance = state.arriving.next(instance)
-    )
-      bytes += state.groupOf(instance).memory;
-    memoryShare[position] = bytes / state.model.hosts[host].memory;
-    return cpuShare + memoryShare[position];
-  }
-
-  /**
    * Skips the hourly demand updates that would not trigger rebalancing, to save work. The day's demand is
    * known in advance, so future host loads can be computed. Updates resume no later than the first hour in
-   * which the standard deviation of those loads reaches `deviation`, or when the cluster changes. Does
+   * which one of those loads exceeds `limit`, or when the cluster changes. Does
    * nothing while migrations are pending.
    */
-  restWithin(deviation: number): void {
+  restBelow(limit: number): void {
     const { uses, loads, cluster } = this;
-    if (uses.migrations.pendingIn(cluster) === 0)
-      uses.demand.rest(cluster, loads.perCore, loads.count, deviation);
+    if (uses.migrations.pendingIn(cluster) === 0) uses.demand.rest(cluster, loads.perCore, limit);
   }
 
   /** Recomputes all host loads after the hourly demand has changed. */
   private measureAll(): void {
     const { state, hosts, cluster, uses } = this;
-    this.loads.setAll(hosts, uses.demand.demandOn, this.memoryShare);
+    this.loads.setAll(hosts, uses.demand.demandOn, this.meter.addedShare);
     this.minGap.fill(0);
     if (uses.migrations.pendingIn(cluster) === 0) return;
     for (const host of hosts) {
@@ -201,52 +156,6 @@ export class ClusterLoadView {
   /** Returns the cores that `instance` currently demands. */
   demandOf(instance: number): number {
     return this.uses.demand.forecast.ofInstance(instance, this.cluster);
-  }
-
-  /** Returns the cores demanded on `host`, counting migrating instances at their target. */
-  private demandOn(host: number): number {
-    const { arriving, departing, firstOn, nextOn, targetOf } = this.state;
-    let demand = this.uses.demand.demandOn[host];
-    for (let instance = arriving.first(host); instance !== NONE; instance = arriving.next(instance))
-      demand += this.demandOf(instance);
-    for (let instance = firstOn[host], left = departing[host]; left > 0; instance = nextOn[instance]) {
-      if (targetOf[instance] === NONE) continue;
-      demand -= this.demandOf(instance);
-      left--;
-    }
-    return demand;
-  }
-
-  /**
-   * Returns the reserved cores, the reserved bytes and the number of instances on `host`, counting migrating
-   * instances at their target. The next call overwrites the result.
-   */
-  claimsOn(host: number): Float64Array {
-    const { state, claims } = this;
-    claims[0] = state.reservedCpu[host];
-    claims[1] = state.reservedMemory[host];
-    claims[2] = state.arriving.count(host);
-    for (let instance = state.firstOn[host]; instance !== NONE; instance = state.nextOn[instance]) {
-      if (state.targetOf[instance] === NONE) claims[2]++;
-      else {
-        claims[0] -= state.groupOf(instance).reservedCpu;
-        claims[1] -= state.groupOf(instance).reservedMemory;
-      }
-    }
-    return claims;
-  }
-
-  /** Returns the largest of the reserved fractions of CPU, memory and pods on `host`. */
-  private claimedShare(host: number): number {
-    const { cores, memory } = this.state.model.hosts[host];
-    const { podsPerHost } = this.policy;
-    const claims = this.claimsOn(host);
-    const share = Math.max(
-      claims[0] / cores,
-      claims[1] / memory,
-      podsPerHost > 0 ? claims[2] / podsPerHost : 0,
-    );
-    return Math.round(share * SHARE_UNITS) / SHARE_UNITS;
   }
 
   /**
@@ -261,16 +170,16 @@ export class ClusterLoadView {
     );
   }
 
-  /**
-   * Returns whether load balancing may move the instance. Members of affinity groups are never moved, because
-   * the strategies evaluate one instance at a time.
-   */
+  /** Returns whether load balancing may move the instance alone, which excludes members of affinity groups. */
   isMovable(instance: number): boolean {
+    return !this.state.isInAffinityGroup(instance) && this.canMigrate(instance);
+  }
+
+  canMigrate(instance: number): boolean {
     const { state } = this;
     return (
       state.phase[instance] === INSTANCE_RUNNING &&
       state.groupOf(instance).migratable &&
-      !state.isInAffinityGroup(instance) &&
       !this.uses.migrations.isMigrating(instance)
     );
   }

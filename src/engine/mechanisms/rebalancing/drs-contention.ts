@@ -1,7 +1,7 @@
 /**
  * The part of the VMware DRS model that handles hosts without enough CPU or memory. An instance moves off
- * such a host even if the cluster is balanced overall, provided that a target's usage of the scarce resource
- * is lower by more than `toleratedHostUsageDifference`. A host's contention is the sum of the squared
+ * such a host whatever the migration costs, provided that a target's usage of the scarce resource
+ * is lower by more than `LEAST_USAGE_GAP`. A host's contention is the sum of the squared
  * fractions by which its CPU and memory exceed capacity. No move may raise the total contention, so moves for
  * CPU and moves for memory never undo each other.
  */
@@ -10,8 +10,8 @@ import { NONE } from "../../../kernel/none.ts";
 import { heldMemoryOf } from "../../../model/overload.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import { SOFT_RULE_RANK, type SoftRuleRanks } from "../placement/preferences.ts";
-import type { ClusterLoadView, RebalancingMoveFinder } from "./balance.ts";
-import { toleratedHostUsageDifference } from "./imbalance.ts";
+import { type ClusterLoadView, type RebalancingMoveFinder, UNMEASURED } from "./balance.ts";
+import { LEAST_USAGE_GAP } from "./drs-formulas.ts";
 import { LOAD_TOLERANCE } from "./loads.ts";
 
 /**
@@ -34,10 +34,7 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
    * without any risk of a shortage.
    */
   private readonly safeAllocation: Float64Array;
-  /**
-   * Scratch space for the used fraction of each host's memory, indexed by its position in `balance.hosts`.
-   */
-  private readonly memoryUsage: Float64Array;
+  private readonly groupOf: Int32Array;
   private readonly hasPreferences: boolean;
   instance = NONE;
   host = NONE;
@@ -48,6 +45,7 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
     this.hasPreferences = model.clusters[balance.cluster].instances.some((vm) =>
       balance.uses.placement.preferences.has(vm),
     );
+    this.groupOf = Int32Array.from(model.instances, ({ group }) => group);
     const isCounted = model.clusters[balance.cluster].overload !== undefined;
     this.heldMemory = Float64Array.from(model.groups, (group) =>
       isCounted && group.cluster === balance.cluster ? heldMemoryOf(group) : 0,
@@ -58,7 +56,6 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
     );
     this.memory = Float64Array.from(balance.hosts, (host) => model.hosts[host].memory);
     this.safeAllocation = this.memory.map((memory) => (heldPerByte > 0 ? memory / heldPerByte : Infinity));
-    this.memoryUsage = new Float64Array(balance.hosts.length);
   }
 
   /**
@@ -66,20 +63,17 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
    * that has such a move, and selects that host's best move.
    */
   find(): boolean {
-    const { loads, policy } = this.balance;
-    const gap = toleratedHostUsageDifference(policy.threshold);
-    if (gap === Infinity || !this.isAnyOverloaded()) return false;
+    const { loads } = this.balance;
+    if (!this.isAnyOverloaded()) return false;
     const order = loads.order();
-    const { memoryUsage } = this;
     let leastMemory = Infinity;
-    for (let rank = 0; rank < loads.count; rank++) {
-      memoryUsage[order[rank]] = this.memoryUsageAt(order[rank]);
-      leastMemory = Math.min(leastMemory, memoryUsage[order[rank]]);
-    }
+    for (let rank = 0; rank < loads.count; rank++)
+      leastMemory = Math.min(leastMemory, this.memoryUsageAt(order[rank]));
     for (let rank = loads.count - 1; rank >= 0; rank--) {
       const from = order[rank];
-      const cpuLimit = loads.load[from] > FULL ? loads.load[from] - gap : 0;
-      const memoryLimit = memoryUsage[from] > FULL ? memoryUsage[from] - gap : 0;
+      const cpuLimit = loads.load[from] > FULL ? loads.load[from] - LEAST_USAGE_GAP : 0;
+      const memory = this.memoryUsageAt(from);
+      const memoryLimit = memory > FULL ? memory - LEAST_USAGE_GAP : 0;
       if (loads.load[order[0]] >= cpuLimit && leastMemory >= memoryLimit) continue;
       if (this.findFrom(from, cpuLimit, memoryLimit, 0)) return true;
       // An instance leaves its preferred hosts only if no other move relieves the host.
@@ -97,8 +91,6 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
     const hasMemory =
       state.allocatedMemory[hosts[to]] + state.groupOf(instance).memory <= this.safeAllocation[to];
     if (hasMemory && loads.load[to] + this.balance.demandOf(instance) / loads.cores[to] <= 1) return false;
-    this.memoryUsage[from] = this.memoryUsageAt(from);
-    this.memoryUsage[to] = this.memoryUsageAt(to);
     return this.changeAt(from, instance, -1) + this.changeAt(to, instance, 1) > LOAD_TOLERANCE;
   }
 
@@ -128,7 +120,7 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
       if (relief >= best - LOAD_TOLERANCE || !balance.isMovable(instance)) continue;
       for (let rank = 0; rank < loads.count && relief < best - LOAD_TOLERANCE; rank++) {
         const to = order[rank];
-        if (loads.load[to] >= cpuLimit && this.memoryUsage[to] >= memoryLimit) continue;
+        if (loads.load[to] >= cpuLimit && this.memoryUsageAt(to) >= memoryLimit) continue;
         const change = relief + this.changeAt(to, instance, 1);
         if (change >= best - LOAD_TOLERANCE || !balance.mayTake(instance, to, waived)) continue;
         best = change;
@@ -146,7 +138,7 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
   private changeAt(position: number, instance: number, sign: 1 | -1): number {
     const { loads } = this.balance;
     const cpu = loads.load[position];
-    const memory = this.memoryUsage[position];
+    const memory = this.memoryUsageAt(position);
     return (
       contentionOf(cpu + (sign * this.balance.demandOf(instance)) / loads.cores[position]) -
       contentionOf(cpu) +
@@ -157,6 +149,12 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
 
   /** Returns the used fraction of a host's memory, counting migrating instances at their target. */
   private memoryUsageAt(position: number): number {
+    const { memoryUsage } = this.balance;
+    if (memoryUsage[position] === UNMEASURED) memoryUsage[position] = this.measureMemoryAt(position);
+    return memoryUsage[position];
+  }
+
+  private measureMemoryAt(position: number): number {
     const { state, hosts } = this.balance;
     const { arriving } = state;
     let bytes = 0;
@@ -182,7 +180,7 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
   }
 
   private heldBy(instance: number): number {
-    return this.heldMemory[this.balance.state.model.instances[instance].group];
+    return this.heldMemory[this.groupOf[instance]];
   }
 }
 

@@ -2,9 +2,9 @@
  * Decides what an eviction by the Kubernetes descheduler does to an instance, and ends eviction loops.
  *
  * A loop arises when an instance would overload any host, so that every descheduler run evicts it again.
- * Operators are assumed to tolerate loops for a total time of the policy's `loopLimit`. After that, they
- * exempt each instance that is about to be evicted again. This also bounds the number of events that a loop
- * adds to a replication.
+ * A cooldown slows the loops of migrating instances (cooldowns.ts). Operators are assumed to tolerate other
+ * loops for a total time of the policy's `loopLimit`. After that, they exempt each instance that is about to
+ * be evicted again. This also bounds the number of events that a loop adds to a replication.
  */
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import { isDeschedulerStrategy } from "../../../model/policies/rebalancing.ts";
@@ -12,12 +12,16 @@ import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { PLACEMENT_RULE_MIGRATION, REBALANCING_MIGRATION } from "../migration/outcomes.ts";
+import { MigrationCooldowns } from "./cooldowns.ts";
 
 /** An eviction is part of a loop if the instance was last evicted at most this many seconds before. */
 const LOOP_WINDOW = 3600;
 const EVICTION_REASONS: readonly number[] = [REBALANCING_MIGRATION, PLACEMENT_RULE_MIGRATION];
 
 export class DeschedulerEvictions {
+  readonly cooldowns: MigrationCooldowns;
+  /** The earliest end of a cooldown that prevented an eviction in the current run, or Infinity. */
+  nextCooledAt = Infinity;
   private readonly context: MechanismContext;
   private readonly migrations: Migrations;
   /**
@@ -39,6 +43,7 @@ export class DeschedulerEvictions {
     const { model, engine } = context;
     this.context = context;
     this.migrations = migrations;
+    this.cooldowns = new MigrationCooldowns(context);
     const isUsed = model.clusters.some(
       ({ rebalancing }) => rebalancing.enabled && isDeschedulerStrategy(rebalancing),
     );
@@ -53,6 +58,7 @@ export class DeschedulerEvictions {
     const { model, state } = this.context;
     const { rebalancing } = model.clusters[cluster];
     if (this.fromHost.size > 0) this.fromHost.clear();
+    this.nextCooledAt = Infinity;
     if (!rebalancing.countsPendingEvictions || migrations.pendingIn(cluster) === 0) return 0;
     const pending = migrations.migrating
       .between(0, model.instances.length)
@@ -77,7 +83,8 @@ export class DeschedulerEvictions {
 
   /**
    * Returns whether the descheduler can evict `instance`. It leaves alone an instance that is bound to its
-   * host's disks, that must migrate but cannot, that operators have exempted, or whose host is at its limit.
+   * host's disks, that must migrate but cannot, that operators have exempted, that is in its cooldown, or whose
+   * host is at its limit.
    */
   isPossible(instance: number): boolean {
     const { model, state } = this.context;
@@ -88,8 +95,16 @@ export class DeschedulerEvictions {
       this.evictedAt.of(instance) !== Infinity &&
       !this.migrations.isMigrating(instance) &&
       state.isConnected(state.hostOf[instance]) &&
-      (this.isRestarted(instance) ? state.groupOf(instance).restartsElsewhere : this.canMigrate(instance))
+      (this.isRestarted(instance) ? state.groupOf(instance).restartsElsewhere : this.canMigrate(instance)) &&
+      this.hasCooled(instance)
     );
+  }
+
+  private hasCooled(instance: number): boolean {
+    const end = this.cooldowns.endOf(instance);
+    if (end <= this.context.engine.queue.now) return true;
+    this.nextCooledAt = Math.min(this.nextCooledAt, end);
+    return false;
   }
 
   /**
@@ -102,7 +117,8 @@ export class DeschedulerEvictions {
     const { now } = engine.queue;
     const cluster = state.clusterOf(instance);
     const { interval, loopLimit } = model.clusters[cluster].rebalancing;
-    const isLoop = now - this.evictedAt.of(instance) <= Math.max(LOOP_WINDOW, interval);
+    const hasCooldown = this.cooldowns.firstOf(instance) > 0 && !this.isRestarted(instance);
+    const isLoop = !hasCooldown && now - this.evictedAt.of(instance) <= Math.max(LOOP_WINDOW, interval);
     // Time in the warm-up does not count toward `loopLimit`, because a loop that ended during the warm-up
     // would be missing from the results.
     if (isLoop && now > this.loopedAt[cluster] && now >= model.warmUp) {

@@ -81,11 +81,11 @@ export class HostLoads {
     return variance > LOAD_TOLERANCE ? Math.sqrt(variance) : 0;
   }
 
-  /** Returns whether the load of any participating host differs from the mean by more than `distance`. */
-  hasOutlier(distance: number): boolean {
-    const { load, mean } = this;
+  /** Returns whether the load of any participating host exceeds `limit`. */
+  isAnyAbove(limit: number): boolean {
+    const { load } = this;
     for (let position = 0; position < load.length; position++) {
-      if (Math.abs(load[position] - mean) > distance && load[position] !== EXCLUDED_HOST_LOAD) return true;
+      if (load[position] > limit && load[position] !== EXCLUDED_HOST_LOAD) return true;
     }
     return false;
   }

@@ -26,11 +26,13 @@ import {
 } from "../migration/outcomes.ts";
 import type { HostSelector } from "../placement/placement.ts";
 import type { RestartCoordinator } from "../recovery/restart.ts";
+import { AboveMeanMoveFinder } from "./above-mean-moves.ts";
 import { ClusterLoadView, type RebalancingMoveFinder } from "./balance.ts";
-import { DeschedulerMoveFinder } from "./descheduler-moves.ts";
+import type { MigrationCooldowns } from "./cooldowns.ts";
 import { DeviationMoveFinder } from "./deviation-moves.ts";
 import { DrsMoveFinder } from "./drs-moves.ts";
 import { DeschedulerEvictions } from "./evictions.ts";
+import { LowUtilizationMoveFinder } from "./low-utilization-moves.ts";
 import { OverloadMoveFinder } from "./overload-moves.ts";
 import { RelativeDeviationMoveFinder } from "./relative-deviation-moves.ts";
 import type { RoomMaker } from "./room-maker.ts";
@@ -46,8 +48,8 @@ const STRATEGIES: Record<
   drs: DrsMoveFinder,
   deviation: DeviationMoveFinder,
   overload: OverloadMoveFinder,
-  "low-utilization": DeschedulerMoveFinder,
-  "above-mean": DeschedulerMoveFinder,
+  "low-utilization": LowUtilizationMoveFinder,
+  "above-mean": AboveMeanMoveFinder,
   "relative-deviation": RelativeDeviationMoveFinder,
 };
 
@@ -62,6 +64,7 @@ interface Controller {
  */
 export class Rebalancing implements Mechanism {
   readonly hasUnfinishedWork = false;
+  readonly cooldowns: MigrationCooldowns;
   private readonly context: MechanismContext;
   private readonly migrations: Migrations;
   private readonly restart: Pick<RestartCoordinator, "evict">;
@@ -72,6 +75,8 @@ export class Rebalancing implements Mechanism {
   private readonly controllers: readonly (Controller | undefined)[];
   private readonly cause: number;
   private readonly timer: number;
+  /** For each cluster, the timer at the end of the first cooldown that its descheduler waits for. */
+  private readonly cooldownTimer: number;
   /** 1 for each cluster that missed its last rebalancing run. */
   private readonly missed: Uint8Array;
 
@@ -94,6 +99,7 @@ export class Rebalancing implements Mechanism {
     const { model, engine } = context;
     const evictions = new DeschedulerEvictions(context, migrations);
     this.evictions = evictions;
+    this.cooldowns = evictions.cooldowns;
     this.rules = new RuleRepairPlanner(context, placement);
     this.controllers = model.clusters.map((cluster, index) => {
       if (!isRebalanced(cluster)) return undefined;
@@ -102,6 +108,7 @@ export class Rebalancing implements Mechanism {
     });
     this.cause = builtInCauseIndex(model, "rebalancing");
     this.timer = engine.timers.block(model.clusters.length, (cluster) => this.run(cluster));
+    this.cooldownTimer = engine.timers.block(model.clusters.length, (cluster) => this.changed(cluster));
     this.missed = engine.arrays.uint8(model.clusters.length);
   }
 
@@ -131,11 +138,10 @@ export class Rebalancing implements Mechanism {
 
   private run(cluster: number): void {
     if (this.context.path.isIdle(cluster)) return;
-    const { movesPerRun, repairsRules, strategy } = this.context.model.clusters[cluster].rebalancing;
-    // The load balancer of Proxmox VE does not run while any migration is in progress.
-    const isBusy = strategy === "relative-deviation" && this.migrations.pendingIn(cluster) > 0;
+    const { movesPerRun, repairsRules } = this.context.model.clusters[cluster].rebalancing;
     // DRS must not fill the room that it is making for a restart.
-    const mayRun = this.context.state.isManaged(cluster) && !isBusy && !this.room.isMoving(cluster);
+    const mayRun =
+      this.context.state.isManaged(cluster) && !this.isBusy(cluster) && !this.room.isMoving(cluster);
     this.missed[cluster] = mayRun ? 0 : 1;
     if (!mayRun) return;
     const pending = this.evictions.beginRun(cluster);
@@ -152,7 +158,17 @@ export class Rebalancing implements Mechanism {
       !balance.uses.demand.isAnyAtRisk(cluster);
     if (isCalm && !this.isMemoryOvercommitted(balance)) return;
     this.balance(balance, moves);
-    if (wereSatisfied && moves.tolerated !== undefined) balance.restWithin(moves.tolerated());
+    const { nextCooledAt } = this.evictions;
+    if (nextCooledAt < Infinity)
+      this.context.engine.queue.schedule(this.cooldownTimer + cluster, nextCooledAt);
+    if (wereSatisfied && moves.loadLimit !== undefined) balance.restBelow(moves.loadLimit);
+  }
+
+  /** Proxmox VE does not balance while any migration is in progress, nor Watcher while its plan is. */
+  private isBusy(cluster: number): boolean {
+    const { strategy, movesAtOnce } = this.context.model.clusters[cluster].rebalancing;
+    if (strategy === "relative-deviation") return this.migrations.pendingIn(cluster) > 0;
+    return Boolean(movesAtOnce) && this.migrations.slots.rebalancingIn(cluster) > 0;
   }
 
   private isMemoryOvercommitted({ hosts }: ClusterLoadView): boolean {

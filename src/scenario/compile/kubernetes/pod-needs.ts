@@ -7,7 +7,7 @@ import type { AnyInstanceGroupSpec } from "../../schema/workloads.ts";
 import type { Compilation } from "../compilation.ts";
 import { instanceGroupsOf } from "../groups.ts";
 import { reachableFrom } from "../reach.ts";
-import { volumeNeedsOf } from "./volume-needs.ts";
+import { diskReleaseOf, volumeNeedsOf } from "./volume-needs.ts";
 
 /**
  * Adds to each workload the dependencies that its pods need in order to start and to serve. Call this after
@@ -35,6 +35,8 @@ export function addPodNeeds(compilation: Compilation): void {
       ...(spec.workload ? volumeNeedsOf(compilation, group, spec.workload) : []),
     ];
     if (startNeeds.length > 0) change(compilation, group, { startNeeds });
+    const diskRelease = spec.workload && diskReleaseOf(compilation, group, spec.workload);
+    if (diskRelease) change(compilation, group, { diskRelease });
     if (servesItself(compilation, group))
       compilation.report(
         [...path, "needs"],

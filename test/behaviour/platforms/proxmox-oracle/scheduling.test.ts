@@ -40,7 +40,7 @@ describe(`automatic rebalancing (${UPSTREAM})`, () => {
   });
 
   it("test-crs-dynamic-auto-rebalance2: two of four guests move, one after the other", () => {
-    // The imbalance falls from 1.41 to 0.94 and 0.35. That is still above 0.3, but no move lowers it.
+    // In the log of 5.2.8, the imbalance falls from 100 % to 66.1 % and 25 %.
     const result = rebalance(24, "32GiB", { vm: using(1, "4GiB", on(1, 1, 1, 1)) });
     const moves = result.all("migration");
     expect(moves.map(({ host }) => host).sort()).toEqual([node(2), node(3)]);

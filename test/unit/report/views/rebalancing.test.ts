@@ -7,10 +7,10 @@ const inFolder = useTemporaryFolder();
 const YEAR = 8760 * 3600;
 
 /**
- * Returns a day on two hosts of 10 cores, without DRS. All `count` instances start on the first host, and
+ * Returns a day on `hosts` hosts of 10 cores, without DRS. All `count` instances start on the first host, and
  * each demands 2 cores.
  */
-const site = (count: number, variants: string) => `
+const site = (count: number, variants: string, hosts = 2) => `
 horizon: 1d
 only: script
 script: [{at: 1h, fail: other/host, for: 1h}]
@@ -22,7 +22,7 @@ clusters:
     spare: 0
     rebalancing: none
     overload: {response: never}
-    hosts: {host: {count: 2, cpu: 10, memory: 64GiB, reserved: {cpu: 0, memory: 0B}, cost: 100 EUR/d}}
+    hosts: {host: {count: ${hosts}, cpu: 10, memory: 64GiB, reserved: {cpu: 0, memory: 0B}, cost: 100 EUR/d}}
     instances: {vm: {count: ${count}, cpu: 2, memory: 1GiB, demand: 100%, in: {host-01: ${count}}}}
 services:
   shop: {needs: all of vm, downtime: 1 kEUR/h}
@@ -34,12 +34,12 @@ const drs = (threshold: number) =>
 
 describe("variants that differ in rebalancing", () => {
   it("show contention against migrations, and recommend the fewest that avoid it", async () => {
-    // Six instances lack a sixth of their demand. Threshold 2 tolerates a deviation of 0.21, so it stops at
-    // the loads 0.8 and 0.4 after two moves. Threshold 5 makes a third.
-    const result = await compared(inFolder(), site(6, [1, 2, 5].map(drs).join(", ")), 12);
+    // Six instances lack a sixth of their demand. Threshold 2 stops below its limit, at a load of 0.6 after three
+    // moves. Threshold 5 makes a fourth, which evens out the three hosts.
+    const result = await compared(inFolder(), site(6, [1, 2, 5].map(drs).join(", "), 3), 12);
     const { change, title, text } = result;
-    expect(change("migrations_per_year", "t2")?.estimate).toBeCloseTo(2 * 365);
-    expect(change("migrations_per_year", "t5")?.estimate).toBeCloseTo(3 * 365);
+    expect(change("migrations_per_year", "t2")?.estimate).toBeCloseTo(3 * 365);
+    expect(change("migrations_per_year", "t5")?.estimate).toBeCloseTo(4 * 365);
     expect(change("stun_per_year", "t5")?.estimate).toBeGreaterThan(0);
     expect(change("unmet_cpu_share", "t2")?.estimate).toBeCloseTo(-1 / 6, 3);
     expect((change("degraded_per_year", "t2")?.estimate ?? 0) / YEAR).toBeCloseTo(-1, 2);

@@ -19,29 +19,22 @@ function balance(counts: readonly number[], pinnedToFirst = 0) {
   return setup.moves;
 }
 
-/** Returns the instance counts of `hosts` hosts, of which every 16th has 6, the next 4, and the others 5. */
-const slightlyUneven = (hosts: number) => Array.from({ length: hosts }, (_, host) => [6, 4][host % 16] ?? 5);
-
 describe("DRS in a large cluster", () => {
-  it("tolerates the distribution of loads that it tolerates on 32 hosts", () => {
-    // The standard deviation is 0.1 sqrt(2 / 16), which equals the limit 0.2 / sqrt(32) of threshold 3.
-    for (const hosts of [32, 64, 96, 192]) expect(balance(slightlyUneven(hosts))).toEqual([]);
-  });
-
-  it("relieves a single busy host that hardly changes the standard deviation", () => {
-    // The host sheds instances until its load of 0.9 is within 0.2 of the mean of 0.304.
-    const moves = balance([9, ...new Array<number>(149).fill(3)]);
+  it.each([32, 600])("relieves a single busy host among %i down to the limit", (hosts) => {
+    const moves = balance([9, ...new Array<number>(hosts - 1).fill(3)]);
     expect(moves.map(({ source }) => source)).toEqual([0, 0, 0, 0]);
   });
 
-  it("fills a single empty host", () => {
-    // The host receives instances until its load is within 0.2 of the mean of 0.497.
-    const moves = balance([0, ...new Array<number>(149).fill(5)]);
-    expect(moves.map(({ target }) => target)).toEqual([0, 0, 0]);
+  it("fills an empty host only from hosts above the limit", () => {
+    expect(balance([0, ...new Array<number>(149).fill(5)])).toEqual([]);
+    // At 50 %, the empty host is too full for a further move from a host at 60 %.
+    const moves = balance([0, ...new Array<number>(149).fill(6)]);
+    expect(moves.map(({ target }) => target)).toEqual([0, 0, 0, 0, 0]);
   });
 
-  it("leaves the other hosts alone if an outlier's instances cannot move", () => {
-    expect(balance([9, 6, 4, ...new Array<number>(147).fill(5)], 9)).toEqual([]);
+  it("relieves the next host if the instances of the busiest cannot move", () => {
+    const moves = balance([9, 6, 4, ...new Array<number>(147).fill(5)], 9);
+    expect(moves).toMatchObject([{ source: 1, target: 2 }]);
   });
 
   it("makes about as many migrations per host as in a cluster of 32", () => {

@@ -44,18 +44,19 @@ const movesByThreshold = (instances: string) =>
 describe("DRS on an overloaded host", () => {
   const memory = "cpu: 1, demand: 1%, memory: 5GiB";
 
-  it("relieves CPU if another host is less busy by more than the threshold's tolerance", () => {
-    // The loads are 1.08 and 0.84. Their standard deviation of 0.12 is within the 0.141 of threshold 3, but
-    // their difference exceeds its 20 %. One move of 0.12 evens them out.
+  it("relieves CPU at every threshold but 1", () => {
+    // The loads are 1.08 and 0.84. One move of 0.12 evens them out.
     const instances = group("vm", "cpu: 12, demand: 100%, memory: 1GiB", 9, 7);
-    expect(movesByThreshold(instances)).toEqual([0, 0, 1, 1, 1]);
+    expect(movesByThreshold(instances)).toEqual([0, 1, 1, 1, 1]);
   });
 
   it.each([
     // The memory usage is 115 % and 50 %, so three moves of 5 % are needed.
     [23, 10, [0, 3, 3, 3, 3]],
     // At 110 % and 85 %, the difference is 25 % before the first move and 15 % before the second.
-    [22, 17, [0, 0, 1, 2, 2]],
+    [22, 17, [0, 2, 2, 2, 2]],
+    // At 110 % and 105 %, the difference is too small.
+    [22, 21, [0, 0, 0, 0, 0]],
     // Neither host lacks memory.
     [20, 5, [0, 0, 0, 0, 0]],
     // Both hosts lack the same amount, so no move helps.

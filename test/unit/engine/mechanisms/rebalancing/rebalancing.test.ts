@@ -4,11 +4,7 @@ import { HOST_DOWN, INSTANCE_RUNNING } from "../../../../../src/engine/state/pha
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { builtInCauseIndex } from "../../../../../src/model/parts.ts";
 import { ciTest } from "../../../../support/cases.ts";
-import {
-  fewestMovesFromOneHost,
-  imbalance,
-  toleratedImbalance,
-} from "../../../../validation/oracles/balancing.ts";
+import { DRS_LIMITS, drsMovesFromOneHost } from "../../../../validation/oracles/balancing.ts";
 import { hostRule, type TinyCluster, type TinySimulation } from "../tiny-model.ts";
 import { allOnOne, busy, rebalancing } from "./rebalancing-setup.ts";
 
@@ -23,7 +19,6 @@ describe("DRS", () => {
       [10, 5, 4],
       [11, 5, 3],
     ]) {
-      const tolerated = toleratedImbalance(threshold, hosts);
       const { simulation, loads, moves } = rebalancing(
         {
           hosts: Array.from({ length: hosts }, () => ({})),
@@ -33,53 +28,68 @@ describe("DRS", () => {
         allOnOne(instances),
       );
       simulation.run(3600);
-      expect(imbalance(loads())).toBeLessThanOrEqual(tolerated + 1e-9);
-      expect(moves).toHaveLength(fewestMovesFromOneHost(instances, hosts, 0.1, tolerated));
+      expect(moves).toHaveLength(drsMovesFromOneHost(instances, hosts, 10, threshold));
+      expect(loads()[0]).toBeCloseTo((instances - moves.length) / 10);
       expect(simulation.engine.queue.pendingCount).toBe(0);
     }
   });
 
-  ciTest("needs less than 10 % more moves than the optimum for unequal instances", async () => {
+  ciTest("stops only when no host above the limit has a move that evens out the loads", async () => {
     const demands = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 3, maxLength: 6 });
     let total = 0;
-    let best = 0;
     await fc.assert(
       fc.property(demands, fc.integer({ min: 2, max: 3 }), (cores, hosts) => {
-        const tolerated = toleratedImbalance(2, hosts);
-        const fewest = fewestMovesOf(cores, hosts, tolerated);
         const { simulation, loads, moves } = rebalancing(
-          {
-            hosts: Array.from({ length: hosts }, () => ({})),
-            groups: cores.flatMap((cpu) => busy(1, cpu)),
-            rebalancing: { threshold: 2 },
-          },
+          { hosts: Array.from({ length: hosts }, () => ({})), groups: cores.flatMap((cpu) => busy(1, cpu)) },
           allOnOne(cores.length),
         );
         simulation.run(7200);
-        if (fewest < 0) return;
-        expect(imbalance(loads())).toBeLessThanOrEqual(tolerated + 1e-9);
-        expect(moves.length).toBeGreaterThanOrEqual(fewest);
+        const used = loads().map((load) => Math.round(10 * load));
+        for (const [instance, demand] of cores.entries()) {
+          const own = used[simulation.state.hostOf[instance]];
+          if (own > 5) expect(Math.min(...used) + demand).toBeGreaterThanOrEqual(own);
+        }
+        expect(moves.length).toBeLessThan(cores.length);
         total += moves.length;
-        best += fewest;
       }),
       { seed: 5, numRuns: 60 },
     );
-    expect(best).toBeGreaterThan(60);
-    expect(total / best).toBeLessThan(1.1);
+    expect(total).toBeGreaterThan(60);
   });
 
-  it("does nothing while the deviation is at or below the threshold", () => {
-    // Threshold 3 tolerates a deviation of 0.1 on 4 hosts, which is exactly that of the loads 0.5, 0.5, 0.3
-    // and 0.3.
-    const hosts = [{}, {}, {}, {}];
-    const places = [0, 0, 0, 0, 0, 1, 1, 1, 1, 1, 2, 2, 2, 3, 3, 3];
-    const still = rebalancing({ hosts, groups: busy(16) }, places);
-    still.simulation.run(3600);
-    expect(still.moves).toEqual([]);
-    expect(still.simulation.recorded.incidents).toEqual([]);
-    const stricter = rebalancing({ hosts, groups: busy(16), rebalancing: { threshold: 4 } }, places);
-    stricter.simulation.run(3600);
-    expect(stricter.moves.length).toBeGreaterThan(0);
+  it.each([2, 3, 4, 5])(
+    "at threshold %i acts only above the limit, even beside an empty host",
+    (threshold) => {
+      const movesOf = (count) => {
+        const tiny = { hosts: [{}, {}], groups: busy(count), rebalancing: { threshold } };
+        const { simulation, moves } = rebalancing(tiny, allOnOne(count));
+        simulation.run(3600);
+        return [moves.length, simulation.recorded.incidents.length];
+      };
+      expect(movesOf(DRS_LIMITS[threshold] / 10)).toEqual([0, 0]);
+      expect(movesOf(DRS_LIMITS[threshold] / 10 + 1)).toEqual([1, 1]);
+    },
+  );
+
+  it.each([
+    [3, 7],
+    [4, 14],
+    [5, 28],
+  ])("at threshold %i accepts a migration that uses up to %i cores (assumption)", (threshold, cores) => {
+    // The first move gains 0.7 cores for 100 s, and a migration takes 10 s.
+    const pendingAt = (migrationCpu) => {
+      const policy = { threshold, stability: 100, migrationCpu };
+      const tiny = {
+        hosts: [{}, {}],
+        groups: busy(8),
+        migration: { overhead: fixed(9.9) },
+        rebalancing: policy,
+      };
+      const { simulation, migrations } = rebalancing(tiny, allOnOne(8));
+      simulation.run(61);
+      return migrations.pendingIn(0);
+    };
+    expect([pendingAt(cores - 0.1), pendingAt(cores + 0.1)]).toEqual([1, 0]);
   });
 
   it("runs at its interval and only after a change, with one incident per run", () => {
@@ -226,7 +236,7 @@ describe("placement rules", () => {
         hosts: [{}, {}],
         groups: busy(6),
         rules: [hostRule("separate", true, [4, 5], 2)],
-        rebalancing: { movesPerRun: 1 },
+        rebalancing: { movesPerRun: 1, threshold: 4 },
       },
       allOnOne(6),
     );
@@ -290,24 +300,3 @@ describe("placement rules", () => {
     expect(moves.length).toBeGreaterThan(0);
   });
 });
-
-/**
- * Returns the fewest moves from host 0 that bring the imbalance of 10-core hosts within `tolerated`, by
- * trying every placement. Returns -1 if there is no such placement.
- */
-function fewestMovesOf(demands: readonly number[], hosts: number, tolerated: number): number {
-  let fewest = -1;
-  for (let code = 0; code < hosts ** demands.length; code++) {
-    const loads = new Array<number>(hosts).fill(0);
-    let moved = 0;
-    let rest = code;
-    for (const demand of demands) {
-      const host = rest % hosts;
-      rest = (rest - host) / hosts;
-      loads[host] += demand / 10;
-      if (host !== 0) moved++;
-    }
-    if (imbalance(loads) <= tolerated + 1e-9 && (fewest < 0 || moved < fewest)) fewest = moved;
-  }
-  return fewest;
-}

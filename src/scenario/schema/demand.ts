@@ -1,0 +1,92 @@
+/** The key `demand` of clusters and instance groups, which is the utilization of an instance's vCPUs. */
+import type { CpuDemandProfile } from "../../model/instances.ts";
+import { HOUR } from "../../text/units.ts";
+import { isMap, withoutUndefined } from "../paths.ts";
+import { InvalidValueError } from "./config-node.ts";
+import { map } from "./maps.ts";
+import { parseQuantity, percentage, quantity } from "./quantities.ts";
+import { either, number, optional, type SchemaType, value } from "./type.ts";
+
+/** The time of day at which CPU demand peaks, in seconds: early afternoon. */
+const PEAK = 14 * HOUR;
+/**
+ * The variation of the median VM in the Bitbrains trace (docs/methods/platform.md#cpu-demand). `daily` is the
+ * amplitude of its daily cycle and `noise` the standard deviation of the rest, both as fractions of its mean
+ * demand. `correlation` is that of the noise from hour to hour.
+ */
+export const TRACED_VARIATION = { daily: 0.1, noise: 0.65, correlation: 0.57 } as const;
+
+/** The default noise is a multiple of 1 / NOISE_STEPS, so that groups share a few noise series. */
+const NOISE_STEPS = 20;
+
+/**
+ * The type of `demand`, the utilization of an instance's vCPUs: `20%..40%` from night to day, or a constant
+ * `30%`.
+ */
+export const cpuDemandType: SchemaType<CpuDemandProfile> = value(
+  "a CPU utilization: 20%..40% from night to day, or a constant 30%",
+  { type: "string", examples: ["20%..40%", "30%"] },
+  profileOf,
+);
+
+const demandShape = map({
+  mean: optional(percentage, "mean CPU utilization"),
+  factor: optional(number(0), "multiple of the mean that applies otherwise"),
+  daily: optional(percentage, "swing between night and day, as a share of the mean on either side"),
+  peak: optional(quantity("duration", { most: 24 * HOUR }), "time of day of the highest demand"),
+  noise: optional(quantity("percentage", { most: 10 }), "standard deviation, as a share of the demand"),
+  correlation: optional(
+    quantity("percentage", { most: 0.999999 }),
+    "correlation of the noise from hour to hour",
+  ),
+});
+
+/** The type of a group's `demand`, which replaces that of its cluster or parts of it. */
+export const groupDemandType: SchemaType<GroupDemand> = either(
+  cpuDemandType,
+  demandShape,
+  (written) => !isMap(written),
+);
+
+type GroupDemand = Partial<CpuDemandProfile> & { readonly factor?: number };
+
+/** Returns the CPU demand of a group. What the group leaves open is as in its cluster. */
+export function cpuDemandOf(
+  cluster: { readonly demand: CpuDemandProfile },
+  { demand = {} }: { readonly demand?: GroupDemand },
+): CpuDemandProfile {
+  const { factor = 1, noise, ...stated } = demand;
+  const profile = { ...cluster.demand, ...withoutUndefined(stated) };
+  const mean = Math.min(1, factor * profile.mean);
+  const usual = cluster.demand.daily === 0 ? 0 : noiseAt(mean * (1 + profile.daily));
+  return { ...profile, mean, noise: noise ?? usual };
+}
+
+/**
+ * Returns the default noise of an instance whose utilization peaks at `peak`. Above one half, the noise is a
+ * share of the idle rest, because the limit of the vCPUs would otherwise cut much of the stated demand.
+ */
+function noiseAt(peak: number): number {
+  const headroom = Math.min(1, Math.max(0, (1 - peak) / peak));
+  return Math.round(NOISE_STEPS * TRACED_VARIATION.noise * headroom) / NOISE_STEPS;
+}
+
+function profileOf(written: unknown): CpuDemandProfile {
+  const parts = String(written).split("..");
+  if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
+    const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");
+    // Parse the range with the missing % signs added, so that any other error in the range is reported first.
+    profileOf(withUnits);
+    throw new InvalidValueError(`${written} needs a unit at both ends; did you mean ${withUnits}?`);
+  }
+  const [night, day = night] = parts.map((part) => parseQuantity(part.trim(), "percentage", { most: 1 }));
+  if (night > day)
+    throw new InvalidValueError(
+      "the nighttime utilization comes first and must not exceed the daytime one: 20%..40%",
+    );
+  const rounded = (number: number) => Number(number.toPrecision(12));
+  const mean = rounded((night + day) / 2);
+  const daily = mean === 0 ? 0 : rounded((day - night) / 2 / mean);
+  const noise = night === day ? 0 : noiseAt(day);
+  return { mean, daily, peak: PEAK, noise, correlation: TRACED_VARIATION.correlation };
+}
