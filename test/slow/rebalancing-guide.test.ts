@@ -44,14 +44,14 @@ test("the commands of docs/guides/rebalancing.md work as written", { tags: ["doc
   const [drs, watcher, descheduler, patching] = consoleBlocksIn(PAGE);
 
   const ofDrs = await partsOf(drs);
-  expect(lowest("drs", "unmet_cpu_share")).toEqual([1, 2]);
+  expect(lowest("drs", "unmet_cpu_share")).toEqual([1, 2, 3]);
   let page = withOutput(PAGE, drs, `${ofDrs.finding}\n\n${ofDrs.downtimes}\n\n${ofDrs.tradeOff}`);
 
   page = withOutput(page, watcher, `[...]\n${(await partsOf(watcher)).tradeOff}`);
   expect(lowest("watcher", "degraded_per_year")).not.toContain(0);
 
   page = withOutput(page, descheduler, `[...]\n${(await partsOf(descheduler)).tradeOff}`);
-  expect(lowest("descheduler", "unmet_cpu_share")).toEqual([2]);
+  expect(lowest("descheduler", "unmet_cpu_share")).toEqual([1]);
 
   const ofPatching = await partsOf(patching);
   expect(ofPatching.finding).toContain("Design 0 cannot keep the interval of patching");

@@ -30,6 +30,16 @@ const RECOVERY_SECONDS = { least: WEEK, most: 30 * DAY };
 /** A score drifts if it rises by more than all three of these. They are assumptions. */
 const RISE_MIN = { share: 0.05, standardErrors: 2.5, absolute: 0.01 / YEAR };
 
+/** An instance has forgotten its first host after this many moves (assumption). Two give 98 % of a drift. */
+const MOVES_TO_MIX = 4;
+
+/** A placement that has aged, with the hosts on which it began and the scores of its clusters. */
+interface AgedPlacement {
+  readonly placement: Placement;
+  readonly firstHostOf: Int32Array;
+  readonly shortages: readonly number[];
+}
+
 /** The scores of several placements. Higher scores are worse. */
 type Scores = readonly (readonly number[])[];
 
@@ -44,6 +54,10 @@ export class DriftProbe {
   private readonly model: Model;
   private readonly risks: PlacementRiskScorer;
   private readonly length: number;
+  // These fields hold the evidence of the last `risesWithin`.
+  private initial: Scores = [];
+  /** Sets of aged placements, each with the number of samples that it counts as. */
+  private evidence: { readonly aged: readonly AgedPlacement[]; readonly samples: number }[] = [];
 
   /** `length` is the time for which each path ages, in seconds. It must be a whole number of days. */
   constructor(model: Model, length: number) {
@@ -56,74 +70,112 @@ export class DriftProbe {
   risesWithin(seconds: number): ScoreRise[] {
     const accelerated = withSiteFactors(this.model, { rates: seconds / this.length, times: 1 });
     const simulation = new Simulation(withSettling(accelerated, this.length));
-    const initial = this.initialScores(simulation);
+    this.initial = this.initialScores(simulation);
     const unruled = new UnruledMembers(simulation.context, this.risks.smallGroups());
-    const { scores, paths } = this.agedScores(simulation, unruled);
+    const { aged, paths } = this.agedPlacements(simulation, unruled);
     // The snapshots of one path are correlated, and count as two samples.
-    const rises = risesOf(initial, scores, 2 * paths);
-    if (rises.length > 0 || !unruled.haveMoved) return rises;
+    this.evidence = [{ aged, samples: 2 * paths }];
+    if (!unruled.haveMoved) return this.rises();
     // A few paths miss the rare placements in which members share a host or a domain.
     const start = this.placementOf(simulation);
-    const count = searchedPlacementCount(this.model);
-    const scattered = unruled.scatter(start.hostOf, SEED, count, (hostOf) =>
-      this.risks.of({ ...start, hostOf }),
-    );
-    return risesOf(initial, scattered, count);
+    const samples = searchedPlacementCount(this.model);
+    const scattered = unruled.scatter(start.hostOf, SEED, samples, (hostOf) => ({
+      placement: { ...start, hostOf: hostOf.slice() },
+      firstHostOf: start.hostOf,
+      shortages: [],
+    }));
+    this.evidence.push({ aged: scattered, samples });
+    return this.rises();
+  }
+
+  /** Returns the instances that load balancing moves several times within `seconds`, without any failure. */
+  mixedWithin(seconds: number): number[] {
+    const simulation = this.quietSimulation(seconds);
+    simulation.begin(SEED, 0);
+    simulation.advance(simulation.context.engine.start + seconds);
+    const { movesOf } = simulation.mechanisms.rebalancing;
+    return [...movesOf.keys()].filter((instance) => movesOf[instance] >= MOVES_TO_MIX);
+  }
+
+  /** Returns the rises of the last `risesWithin` that remain if `restored` are back on their first hosts. */
+  rises(restored: readonly number[] = []): ScoreRise[] {
+    for (const { aged, samples } of this.evidence) {
+      const scores = aged.map(({ placement, firstHostOf, shortages }) => {
+        const hostOf = placement.hostOf.slice();
+        for (const instance of restored) hostOf[instance] = firstHostOf[instance];
+        return [...this.risks.of({ ...placement, hostOf }), ...shortages];
+      });
+      const rises = risesOf(this.initial, scores, samples);
+      if (rises.length > 0) return rises;
+    }
+    return [];
   }
 
   /** Returns the mean of each score after planned work alone has moved the instances. */
   meansAfterPlannedWork(): number[] {
-    const quiet = { ...withoutRandomFaults(this.model), start: this.model.start };
-    const { scores } = this.agedScores(new Simulation(withSettling(quiet, this.length)));
+    const { aged } = this.agedPlacements(this.quietSimulation(this.length));
+    const scores = aged.map(({ placement, shortages }) => [...this.risks.of(placement), ...shortages]);
     return scores[0].map((_, score) => momentsOf(scores.map((each) => each[score])).mean);
+  }
+
+  private quietSimulation(seconds: number): Simulation {
+    return new Simulation(
+      withSettling({ ...withoutRandomFaults(this.model), start: this.model.start }, seconds),
+    );
   }
 
   private initialScores(simulation: Simulation): Scores {
     const affordable = Math.floor(STARTS.instances / this.model.instances.length);
     return Array.from({ length: Math.max(STARTS.least, Math.min(STARTS.most, affordable)) }, (_, path) => {
       simulation.begin(SEED, path);
-      return this.scoresOf(simulation);
+      return [...this.risks.of(this.placementOf(simulation)), ...this.shortagesOf(simulation)];
     });
   }
 
-  private agedScores(simulation: Simulation, unruled?: UnruledMembers): { scores: Scores; paths: number } {
-    const { engine } = simulation.context;
+  private agedPlacements(
+    simulation: Simulation,
+    unruled?: UnruledMembers,
+  ): { aged: AgedPlacement[]; paths: number } {
+    const { engine, state } = simulation.context;
     const usual = Math.max(RECOVERY_SECONDS.least, this.model.start.warmUp);
     const recovery = Math.min(usual, RECOVERY_SECONDS.most, this.length / 2);
-    const scores: number[][] = [];
+    const aged: AgedPlacement[] = [];
     let paths = 0;
     for (let events = 0; paths < PATHS.least || (paths < PATHS.most && events < PATHS.events); paths++) {
       simulation.begin(SEED, paths);
       unruled?.begin();
+      const firstHostOf = state.hostOf.slice();
       for (let snapshot = 1; snapshot <= SNAPSHOTS; snapshot++) {
         const time = engine.start + ((this.length - recovery) * (SNAPSHOTS + snapshot)) / (2 * SNAPSHOTS);
         events += simulation.advance(time);
         simulation.withRollback(() => {
           simulation.advanceWithoutNewFaults(time + recovery);
-          scores.push(this.scoresOf(simulation));
+          aged.push({
+            placement: this.placementOf(simulation),
+            firstHostOf,
+            shortages: this.shortagesOf(simulation),
+          });
           unruled?.noteMoves();
         });
       }
       simulation.end(0);
       simulation.take();
     }
-    return { scores, paths };
+    return { aged, paths };
   }
 
-  /** Returns the risks of the services, and then 1 for each cluster without room for the loss of a host. */
-  private scoresOf(simulation: Simulation): number[] {
-    const { context } = simulation;
-    const shortages = this.model.clusters.map(
-      ({ hosts }) => 1 - largestRoomAfterEachLoss(context, hosts, 1).length,
-    );
-    return [...this.risks.of(this.placementOf(simulation)), ...shortages];
+  /** Returns 1 for each cluster without room for the loss of a host, and otherwise 0. */
+  private shortagesOf({ context }: Simulation): number[] {
+    return this.model.clusters.map(({ hosts }) => 1 - largestRoomAfterEachLoss(context, hosts, 1).length);
   }
 
+  /** Returns a copy of the current placement. */
   private placementOf({ context: { state }, mechanisms }: Simulation): Placement {
+    const stores = state.hostOf.map((_, instance) => state.storeOf(instance));
     return {
-      hostOf: state.hostOf,
-      replicaHostOf: mechanisms.volumes.replicas.hostOf,
-      storeOf: (instance) => state.storeOf(instance),
+      hostOf: state.hostOf.slice(),
+      replicaHostOf: mechanisms.volumes.replicas.hostOf.slice(),
+      storeOf: (instance) => stores[instance],
     };
   }
 }

@@ -1,6 +1,8 @@
 /** Decides for how long the placements of a model age before its default warm-up. */
+
 import { mean } from "../../kernel/distributions.ts";
-import { DAY } from "../../model/hours.ts";
+import { isRebalanced } from "../../model/clusters.ts";
+import { DAY, WEEK } from "../../model/hours.ts";
 import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { withSettling } from "../../model/start/start.ts";
@@ -18,6 +20,9 @@ const PLANNED_SHARE_MIN = 0.8;
 const SETTLING_MAX = { horizons: 10, intervals: 2000 };
 /** A path of the probe lasts at most this long, and at most this share of the settling time. */
 const PROBED_MAX = { seconds: 2 * YEAR, share: 0.2 };
+
+/** The times after which a rebalancer may have mixed a placement, in seconds. */
+const MIXING_TIMES = [4 * WEEK, 26 * WEEK, 2 * YEAR];
 
 const settled = new WeakMap<Model, Model>();
 
@@ -56,12 +61,24 @@ function settlingTimeOf(model: Model): number {
   const probe = new DriftProbe(model, probed);
   const rises = probe.risesWithin(seconds);
   if (rises.length === 0) return 0;
+  const mixing = model.clusters.some(isRebalanced) ? mixingTimeOf(probe, probed) : undefined;
+  if (mixing !== undefined) return mixing;
   if (model.changes.length === 0) return seconds;
   const planned = probe.meansAfterPlannedWork();
   const isPlanned = rises.every(
     ({ score, initial, aged }) => planned[score] - initial >= PLANNED_SHARE_MIN * (aged - initial),
   );
   return isPlanned ? probed : seconds;
+}
+
+/** Returns the time, of at most `most` seconds, in which load balancing moves all that drifts, if it does. */
+function mixingTimeOf(probe: DriftProbe, most: number): number | undefined {
+  for (const seconds of MIXING_TIMES.filter((each) => each <= most)) {
+    const mixed = probe.mixedWithin(seconds);
+    if (mixed.length === 0) return undefined;
+    if (probe.rises(mixed).length === 0) return seconds;
+  }
+  return undefined;
 }
 
 /** Returns the time in which failures settle a placement, in seconds. It is a whole number of days. */

@@ -72,6 +72,25 @@ test.each([
   expect(settlingOf(modelFor(text, {})) / YEAR).toBe(years);
 });
 
+const busy = (more = "") => `
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    demand: 30%..50%
+    hosts: {esx: {count: 4, cpu: 16, memory: 256GiB, failures: {from: none, crash: {mtbf: 5y, repair: 2h}}}}
+    instances:
+      web: {count: 2, cpu: 4, in: {esx-01: 1, esx-02: 1}, failures: none}
+      idle: {count: 2, demand: 0%, in: {esx-03: 1, esx-04: 1}, failures: none}
+      other: {count: 22, cpu: 4, failures: none}
+services: {shop: {needs: 1 of web}${more}}
+`;
+
+test("a pair that DRS keeps moving settles within weeks, unless another pair drifts only by failures", () => {
+  expect(settlingOf(modelFor(busy(), {})) / 86_400).toBe(28);
+  expect(settlingOf(modelFor(busy(", archive: {needs: 1 of idle}"), {})) / YEAR).toBe(10);
+});
+
 test("every sample of the uncertain parameters settles as its medians do", () => {
   const model = withSettledPlacements(modelFor(pair({ crash: "mtbf: 5y, mttr: {unknown: 1h..9h}" }), {}));
   for (const replication of [0, 7]) {

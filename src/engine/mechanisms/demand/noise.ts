@@ -22,37 +22,27 @@ export const NOISE_SERIES_HOURS = 1 << 16;
  */
 export const NOISE_RESOLUTION = 2 ** -14;
 
-export interface NoiseSeries {
-  /**
-   * The random factor by which CPU demand is multiplied in each hour. After the last hour, the series
-   * repeats.
-   */
-  readonly factors: Float32Array;
-  readonly maxFactor: number;
-}
-
 /**
  * A cache of noise series, which take a few milliseconds to generate and do not depend on the scenario's
  * seed.
  */
-const CACHE = new Map<string, NoiseSeries>();
+const CACHE = new Map<string, Float32Array>();
 
 /**
- * Returns the noise series for a `noise` level and an hour-to-hour `correlation` from 0 to 0.999. The result
- * is shared and must not be modified.
+ * Returns the factor by which CPU demand is multiplied in each hour, for a `noise` level and an hour-to-hour
+ * `correlation` from 0 to 0.999. The result is shared and must not be modified.
  */
 export function noiseSeriesOf({
   noise,
   correlation,
-}: Pick<CpuDemandProfile, "noise" | "correlation">): NoiseSeries {
+}: Pick<CpuDemandProfile, "noise" | "correlation">): Float32Array {
   const key = `${noise} ${correlation}`;
   const known = CACHE.get(key);
   if (known !== undefined) return known;
   const factors =
     noise === 0 ? new Float32Array(NOISE_SERIES_HOURS).fill(1) : generateFactors(noise, correlation);
-  const series = { factors, maxFactor: factors.reduce((a, b) => Math.max(a, b)) };
-  CACHE.set(key, series);
-  return series;
+  CACHE.set(key, factors);
+  return factors;
 }
 
 function generateFactors(noise: number, correlation: number): Float32Array {

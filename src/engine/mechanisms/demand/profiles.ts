@@ -51,8 +51,6 @@ export class DemandProfiles {
   private readonly seriesStart: Int32Array;
   /** For each demand profile, the number of vCPUs per instance, which is the upper limit of its demand. */
   private readonly maxCores: Float64Array;
-  /** For each demand profile, 1 if noise can push an instance's demand above its number of vCPUs. */
-  private readonly isCapped: Uint8Array;
   /** For each demand profile and hour of the day, the demand without noise, in cores. */
   private readonly baseDemand: Float64Array;
   /** The demand profile of each instance. */
@@ -66,9 +64,11 @@ export class DemandProfiles {
   private readonly offset: Int32Array;
   /**
    * Scratch space for summing one day's CPU demand over several instances. It holds, for each instance, the
-   * index in `noise` of the day's first hour.
+   * index of the day's first hour in `noise` and in `baseDemand`, and the most cores that it can demand.
    */
   private readonly noiseAt: Int32Array;
+  private readonly baseAt: Int32Array;
+  private readonly capAt: Float64Array;
 
   constructor(context: MechanismContext) {
     this.context = context;
@@ -81,17 +81,13 @@ export class DemandProfiles {
     const seriesByProfile = groups.map(({ demand }) => noiseSeriesOf(demand));
     const distinct = [...new Set(seriesByProfile)];
     this.noise = new Float32Array(distinct.length * PADDED_LENGTH);
-    distinct.forEach(({ factors }, index) => {
+    distinct.forEach((factors, index) => {
       this.noise.set(factors, index * PADDED_LENGTH);
       this.noise.set(factors.subarray(0, STEPS), index * PADDED_LENGTH + NOISE_SERIES_HOURS);
     });
-    const days = groups.map(baseDay);
     this.seriesStart = Int32Array.from(seriesByProfile, (series) => distinct.indexOf(series) * PADDED_LENGTH);
     this.maxCores = Float64Array.from(groups, ({ cpu }) => rounded(cpu, RESOLUTION));
-    this.isCapped = Uint8Array.from(days, (day, group) =>
-      Math.max(...day) * seriesByProfile[group].maxFactor > this.maxCores[group] ? 1 : 0,
-    );
-    this.baseDemand = Float64Array.from(days.flat());
+    this.baseDemand = Float64Array.from(groups.flatMap(baseDay));
     this.profile = Int32Array.from(instances, ({ group }) => profileOf[group]);
     this.stream = Int32Array.from(instances, ({ name, group }) =>
       model.groups[group].demand.noise > 0 ? engine.stream(`${name}|demand`) : NONE,
@@ -100,6 +96,8 @@ export class DemandProfiles {
     // from a journal makes snapshots skip them. The journal's undo log is not used.
     this.offset = engine.arrays.journal(instances.length).int32();
     this.noiseAt = new Int32Array(instances.length);
+    this.baseAt = new Int32Array(instances.length);
+    this.capAt = new Float64Array(instances.length);
   }
 
   /**
@@ -118,7 +116,7 @@ export class DemandProfiles {
     const profile = this.profile[instance];
     const demand =
       this.baseDemand[STEPS * profile + (step % STEPS)] * this.noise[this.noiseIndex(instance, step)];
-    return Math.min(demand, this.maxCores[profile]);
+    return capped(demand, this.maxCores[profile]);
   }
 
   /**
@@ -132,41 +130,22 @@ export class DemandProfiles {
     const maxCores = this.maxCores[profile];
     for (let hour = step % STEPS, at = this.noiseIndex(instance, step); hour < STEPS; hour++, at++) {
       const demand = baseDemand[STEPS * profile + hour] * noise[at];
-      sums[row + hour] += sign * Math.min(demand, maxCores);
+      sums[row + hour] += sign * capped(demand, maxCores);
     }
   }
 
   /**
    * Computes one day of total hourly CPU demand for the first `count` entries of `instances`, starting at
-   * hour `step`. Writes the 24 totals to `sums` from index `row`. `instances` doubles as scratch space, so
-   * its contents are lost. This method dominates the run time of an uneventful year. To save time, it sums
-   * the noise factors of instances that share a demand profile, and applies the profile once.
+   * hour `step`. Writes the 24 totals to `sums` from index `row`. This method dominates the run time of an
+   * uneventful year. Keeping six hourly sums in registers halves its time.
    */
   sumDay(instances: Int32Array, count: number, step: number, sums: Float64Array, row: number): void {
-    const { profile, noiseAt } = this;
-    for (let hour = 0; hour < STEPS; hour++) sums[row + hour] = 0;
-    for (let left = count; left > 0;) {
-      const current = profile[instances[0]];
-      let matches = 0;
-      let others = 0;
-      for (let i = 0; i < left; i++) {
-        const instance = instances[i];
-        if (profile[instance] !== current) instances[others++] = instance;
-        else if (this.isCapped[current] === 1) this.addRestOfDay(instance, step, 1, sums, row);
-        else noiseAt[matches++] = this.noiseIndex(instance, step);
-      }
-      if (matches > 0) this.addSameProfile(current, matches, sums, row);
-      left = others;
+    const { noise, baseDemand, profile, noiseAt, baseAt, capAt } = this;
+    for (let i = 0; i < count; i++) {
+      noiseAt[i] = this.noiseIndex(instances[i], step);
+      baseAt[i] = STEPS * profile[instances[i]];
+      capAt[i] = this.maxCores[profile[instances[i]]];
     }
-  }
-
-  /**
-   * Adds one day of hourly CPU demand to `sums` for `count` instances that share the demand profile
-   * `profile`. `noiseAt` holds each instance's offset into the random noise series. Keeping six hourly sums
-   * in registers halves the run time.
-   */
-  private addSameProfile(profile: number, count: number, sums: Float64Array, row: number): void {
-    const { noise, baseDemand, noiseAt } = this;
     for (let hour = 0; hour < STEPS; hour += 6) {
       let a = 0;
       let b = 0;
@@ -176,21 +155,22 @@ export class DemandProfiles {
       let f = 0;
       for (let i = 0; i < count; i++) {
         const n = (noiseAt[i] + hour) & INDEX_MASK;
-        a += noise[n];
-        b += noise[n + 1];
-        c += noise[n + 2];
-        d += noise[n + 3];
-        e += noise[n + 4];
-        f += noise[n + 5];
+        const u = (baseAt[i] + hour) & INDEX_MASK;
+        const cap = capAt[i];
+        a += capped(noise[n] * baseDemand[u], cap);
+        b += capped(noise[n + 1] * baseDemand[u + 1], cap);
+        c += capped(noise[n + 2] * baseDemand[u + 2], cap);
+        d += capped(noise[n + 3] * baseDemand[u + 3], cap);
+        e += capped(noise[n + 4] * baseDemand[u + 4], cap);
+        f += capped(noise[n + 5] * baseDemand[u + 5], cap);
       }
       const at = (row + hour) & INDEX_MASK;
-      const u = (STEPS * profile + hour) & INDEX_MASK;
-      sums[at] += a * baseDemand[u];
-      sums[at + 1] += b * baseDemand[u + 1];
-      sums[at + 2] += c * baseDemand[u + 2];
-      sums[at + 3] += d * baseDemand[u + 3];
-      sums[at + 4] += e * baseDemand[u + 4];
-      sums[at + 5] += f * baseDemand[u + 5];
+      sums[at] = a;
+      sums[at + 1] = b;
+      sums[at + 2] = c;
+      sums[at + 3] = d;
+      sums[at + 4] = e;
+      sums[at + 5] = f;
     }
   }
 
@@ -211,6 +191,12 @@ function baseDay({ cpu, demand }: InstanceGroup): number[] {
       demand.noise > 0 ? RESOLUTION / NOISE_RESOLUTION : RESOLUTION,
     );
   });
+}
+
+/** Returns the smaller value. This is faster than `Math.min`, which must also order 0, -0 and NaN. */
+function capped(demand: number, cap: number): number {
+  if (demand > cap) return cap;
+  return demand;
 }
 
 function rounded(cores: number, unit: number): number {

@@ -36,6 +36,8 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
   private readonly safeAllocation: Float64Array;
   private readonly groupOf: Int32Array;
   private readonly hasPreferences: boolean;
+  /** Whether this run has found no overloaded host. Its later moves cannot overload one. */
+  private isClear = false;
   instance = NONE;
   host = NONE;
 
@@ -58,13 +60,18 @@ export class DrsContentionMoveFinder implements RebalancingMoveFinder {
     this.safeAllocation = this.memory.map((memory) => (heldPerByte > 0 ? memory / heldPerByte : Infinity));
   }
 
+  begin(): void {
+    this.isClear = false;
+  }
+
   /**
    * Finds a move that lowers contention. It takes the first source host, in descending order of CPU load,
    * that has such a move, and selects that host's best move.
    */
   find(): boolean {
     const { loads } = this.balance;
-    if (!this.isAnyOverloaded()) return false;
+    this.isClear ||= !this.isAnyOverloaded();
+    if (this.isClear) return false;
     const order = loads.order();
     let leastMemory = Infinity;
     for (let rank = 0; rank < loads.count; rank++)

@@ -53,6 +53,7 @@ export class DrsMoveFinder implements RebalancingMoveFinder {
 
   begin(): void {
     this.exhausted = 0;
+    this.contention.begin();
   }
 
   wouldOverload(instance: number, host: number): boolean {

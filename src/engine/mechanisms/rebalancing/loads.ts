@@ -84,6 +84,7 @@ export class HostLoads {
   /** Returns whether the load of any participating host exceeds `limit`. */
   isAnyAbove(limit: number): boolean {
     const { load } = this;
+    if (this.isSorted[0] === 1) return this.count > 0 && load[this.ranking[this.count - 1]] > limit;
     for (let position = 0; position < load.length; position++) {
       if (load[position] > limit && load[position] !== EXCLUDED_HOST_LOAD) return true;
     }

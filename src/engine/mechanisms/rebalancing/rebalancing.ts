@@ -65,6 +65,8 @@ interface Controller {
 export class Rebalancing implements Mechanism {
   readonly hasUnfinishedWork = false;
   readonly cooldowns: MigrationCooldowns;
+  /** The moves that the strategies have made of each instance, on all paths. No rollback undoes them. */
+  readonly movesOf: Float64Array;
   private readonly context: MechanismContext;
   private readonly migrations: Migrations;
   private readonly restart: Pick<RestartCoordinator, "evict">;
@@ -79,6 +81,7 @@ export class Rebalancing implements Mechanism {
   private readonly cooldownTimer: number;
   /** 1 for each cluster that missed its last rebalancing run. */
   private readonly missed: Uint8Array;
+  private readonly moves: Float64Array;
 
   // These fields hold the state of the current rebalancing run, and each run resets them.
   private movesLeft = 0;
@@ -109,7 +112,14 @@ export class Rebalancing implements Mechanism {
     this.cause = builtInCauseIndex(model, "rebalancing");
     this.timer = engine.timers.block(model.clusters.length, (cluster) => this.run(cluster));
     this.cooldownTimer = engine.timers.block(model.clusters.length, (cluster) => this.changed(cluster));
+    this.movesOf = new Float64Array(model.instances.length);
+    this.moves = engine.arrays.float64(1);
     this.missed = engine.arrays.uint8(model.clusters.length);
+  }
+
+  /** The number of moves that the strategies have made on the current path. */
+  get moveCount(): number {
+    return this.moves[0];
   }
 
   /**
@@ -270,7 +280,9 @@ export class Rebalancing implements Mechanism {
     for (let left = this.movesLeft; left > 0; left--) {
       balance.measure();
       if (!moves.find()) return;
-      this.request(balance.cluster, moves.instance, moves.host, REBALANCING_MIGRATION);
+      if (!this.request(balance.cluster, moves.instance, moves.host, REBALANCING_MIGRATION)) continue;
+      this.moves[0]++;
+      this.movesOf[moves.instance]++;
     }
   }
 

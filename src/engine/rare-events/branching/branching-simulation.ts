@@ -174,6 +174,7 @@ export class BranchingSimulation {
     this.simulation.end(this.events);
     this.statistics.replications++;
     this.statistics.nominalEvents += nominalEvents;
+    this.statistics.balancingMoves += this.simulation.mechanisms.rebalancing.moveCount;
     this.statistics.events += this.events;
     this.addExposure();
     this.simulation.runningTotals().forEach((value, statistic) => {

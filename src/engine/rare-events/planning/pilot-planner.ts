@@ -279,7 +279,9 @@ export class PilotPlanner {
     const isLarge = nominalEvents * eventCost > LARGE_MODEL_EVENTS;
     const rounds = isLarge ? PILOT_ROUND_REPLICATIONS.large : PILOT_ROUND_REPLICATIONS.usual;
     if (isFirst) {
-      this.roundEvents = pooled.isDeep ? full : Math.min(full, Math.max(nominalEvents, this.firstEvents()));
+      this.roundEvents = pooled.isDeep
+        ? full
+        : Math.min(full, Math.max(forecast.eventsWithoutMoves, this.firstEvents()));
       if (!pooled.isDeep && !this.hasPrior) this.roundsLeft = rounds.slice(1);
     }
     // The cost of a frequency is unknown until a cell has been reached, so each round goes one failure

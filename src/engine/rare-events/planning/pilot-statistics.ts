@@ -33,6 +33,8 @@ export interface PilotStatistics extends StrataLayout {
    * importance sampling injects extra failures.
    */
   nominalEvents: number;
+  /** The number of moves that balanced load on the nominal path. */
+  balancingMoves: number;
   /**
    * The total number of events simulated, including those in the copies of the simulation into which
    * importance sampling injects extra failures.
@@ -88,6 +90,7 @@ export function emptyPilotStatistics(
     services,
     replications: 0,
     nominalEvents: 0,
+    balancingMoves: 0,
     events: 0,
     totals: new Float64Array(statistics),
     branchSquares: new Float64Array(statistics),
@@ -142,6 +145,7 @@ export function plainVarianceOf(means: Float64Array, outageSquares: Float64Array
 export function addPilotStatistics(total: PilotStatistics, more: PilotStatistics, weight = 1): void {
   total.replications += weight * more.replications;
   total.nominalEvents += weight * more.nominalEvents;
+  total.balancingMoves += weight * more.balancingMoves;
   total.events += weight * more.events;
   for (const name of [
     "totals",

@@ -62,6 +62,8 @@ const BRANCH_EVENTS_MIN = 2000;
  * nominal path. This limit applies in a sweep, or when the downtime is negligible. Otherwise the limit is 1.
  */
 const RELAXED_BRANCH_COST_SHARE_MIN = 0.5;
+/** The usual events of a move that balances load: its setup, two rounds of copying, and a rebalancing run. */
+const EVENTS_PER_MOVE = 4;
 /** The factor by which a branch plan's rates are multiplied at each step of the search for a smaller plan. */
 const PLAN_SCALE_DOWN_STEP = 0.8;
 /** A plan that needs many replications may grow until its branches cost this many times the nominal path. */
@@ -84,6 +86,11 @@ export interface PlanPrecisionOptions {
 export class BranchPlanForecaster {
   /** The cost of a replication without its branches, in events. */
   readonly nominalEvents: number;
+  /**
+   * `nominalEvents` without the moves that balance load. These can outnumber all other events, but need no
+   * further branches.
+   */
+  readonly eventsWithoutMoves: number;
   private readonly model: Model;
   private readonly pilot: PilotStatistics;
   private readonly measured: MeasuredCells;
@@ -113,6 +120,10 @@ export class BranchPlanForecaster {
     this.measured = new MeasuredCells(forcibleFailureClasses(model), pilot);
     this.nominalEvents =
       pilot.nominalEvents / pilot.replications + replicationOverheadInEvents(withSettledPlacements(model));
+    this.eventsWithoutMoves = Math.max(
+      0,
+      this.nominalEvents - (EVENTS_PER_MOVE * pilot.balancingMoves) / pilot.replications,
+    );
   }
 
   /** Returns the cost of the branches of one replication, in events. */
@@ -202,7 +213,7 @@ export class BranchPlanForecaster {
 
   private get leastBranchEvents(): number {
     const share = this.isNegligible || this.isCoarse ? RELAXED_BRANCH_COST_SHARE_MIN : 1;
-    return Math.max(BRANCH_EVENTS_MIN, share * this.nominalEvents);
+    return Math.max(BRANCH_EVENTS_MIN, share * this.eventsWithoutMoves);
   }
 
   /**

@@ -6,7 +6,7 @@ import { TinySimulation, tinyModel } from "../tiny-model.ts";
 test.each([0, 0.6, 0.9])(
   "the circular noise series with correlation %d has the moments of an AR(1) process",
   (correlation) => {
-    const x = Array.from(noiseSeriesOf({ noise: 0.2, correlation }).factors, (factor) => (factor - 1) / 0.2);
+    const x = Array.from(noiseSeriesOf({ noise: 0.2, correlation }), (factor) => (factor - 1) / 0.2);
     const meanOf = (value: (hour: number) => number) =>
       x.reduce((sum, _, hour) => sum + value(hour), 0) / NOISE_SERIES_HOURS;
     const later = (hour: number, lag: number) => x[(hour + lag) % NOISE_SERIES_HOURS];
