@@ -69,6 +69,9 @@ export function whyPodIsDown(probe: QuestionSimulationState, replica: number): s
   if (pod === NONE) return "is not recreated until the earlier pods of its StatefulSet are ready";
   if (pods.status[pod] === POD_PENDING)
     return `stays Pending: ${summaryOf("node", nodeRefusals(probe, replica))}`;
+  const hypervisor = attachments.hypervisorHolding(replica);
+  if (hypervisor !== NONE)
+    return `cannot start elsewhere, because its volume stays attached until ${site.hosts[hypervisor].name} returns, or the node's VM is evacuated or deleted`;
   const node = pods.node[pod];
   if (!state.isServing(node))
     return `is not replaced until ${site.hosts[node].name} returns or is marked out of service`;
@@ -83,9 +86,6 @@ export function whyPodIsDown(probe: QuestionSimulationState, replica: number): s
   );
   const cause = program?.name ?? (down && site.services.get(down.index));
   if (cause) return `cannot start, because new pods need ${cause}, which is down`;
-  const hypervisor = attachments.hypervisorHolding(replica);
-  if (hypervisor !== NONE)
-    return `cannot start elsewhere, because its volume stays attached until ${site.hosts[hypervisor].name} returns, or the node's VM is evacuated or deleted`;
   const holder = attachments.holderOf(replica);
   if (holder !== undefined && !state.isServing(holder))
     return `cannot start elsewhere, because its volume stays attached until ${site.hosts[holder].name} returns or is marked out of service`;

@@ -1,8 +1,8 @@
 /**
- * SUSE Harvester 1.10: KubeVirt with Longhorn on the same nodes. Harvester's controller requests the migration
- * of a node's VMs 15 s after the node becomes NotReady. After another 180 s it marks the node out of service,
- * which force-deletes the VM pods. The host is not rebooted, but a VM that still runs there loses its volume
- * to the replacement, so the model treats the host as fenced.
+ * SUSE Harvester 1.10: KubeVirt with Longhorn on the same nodes. Harvester's controller requests the
+ * migration of a node's VMs 15 s after the node becomes NotReady. After another 180 s it marks the node out
+ * of service, which force-deletes the VM pods. The host is not rebooted, but a VM that still runs there loses
+ * its volume to the replacement, so the model treats the host as fenced.
  *
  * Sources are paths in harvester/harvester and longhorn/longhorn-manager unless stated otherwise.
  */

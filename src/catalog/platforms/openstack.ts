@@ -264,7 +264,7 @@ export const openstack: Platform = {
               NO_LIMIT,
               `${WATCHER}/workload_stabilization.py: a plan grows until the threshold is met`,
             ),
-            "most instances that one audit moves; by default 1 for workload_balance",
+            "most instances that one audit moves; by default as many as it needs, or 1 for workload_balance",
             (movesPerRun: number, _, isWritten) => (isWritten ? { rebalancing: { movesPerRun } } : {}),
           ),
         },

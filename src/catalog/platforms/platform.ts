@@ -74,8 +74,8 @@ export interface PlatformOption {
   /**
    * Translates this option's `value` into the platform-independent parameters that the simulator uses.
    * `tuned` gives access to the platform's other options by name, for parameters that depend on several
-   * options. For an option of a recovery method, `tuned.rebalancing` names the cluster's rebalancer. Quantities
-   * are in SI units. `isWritten` is true if the scenario sets the option explicitly.
+   * options. For an option of a recovery method, `tuned.rebalancing` names the cluster's rebalancer.
+   * Quantities are in SI units. `isWritten` is true if the scenario sets the option explicitly.
    */
   readonly sets: (
     value: never,

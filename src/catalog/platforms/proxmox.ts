@@ -131,7 +131,7 @@ export const proxmox: Platform = {
       settings: {
         crs: platformOption(
           sourced("basic", `${DOCS}, Cluster Resource Scheduling; since 5.1.2, guests without HA count too`),
-          "HA's scheduler: basic takes the node with the fewest guests, and never rebalances; static and dynamic take the one with the most free capacity, and rebalance by allocation or by usage. With ha-auto-rebalance, the default is dynamic",
+          "HA's scheduler: basic takes the node with the fewest guests, and never rebalances; static and dynamic take the one with the most free capacity, and rebalance by allocation or by usage. If you turn on ha-auto-rebalance and leave crs open, dynamic applies instead",
           (mode: string, { rebalancing }, isWritten) =>
             SCHEDULERS[isWritten || String(rebalancing) !== "ha-auto-rebalance" ? mode : "dynamic"],
           Object.keys(SCHEDULERS),

@@ -240,6 +240,7 @@ export const TIMELINE_EVENT_TABLE = {
   }),
   "predecessor awaited": restarts("{waits for an earlier replica|wait for earlier replicas}", WARNING),
   "detach awaited": restarts("{waits|wait} for volume detach", { on: "detachAwaited" }),
+  "volume held": restarts("{has its volume|have their volumes} held"),
   "volume forced off": restarts("{has its volume|have their volumes} detached by force"),
   "instance short of cpu": restarts("{is|are} short of CPU", WARNING),
   "instance short of memory": restarts("{is|are} short of memory", WARNING),

@@ -325,6 +325,8 @@ function placeOf({ event }: ReplayedEvent, at: string | undefined, target: strin
     case "detach awaited":
     case "volume forced off":
       return ` from ${at}`;
+    case "volume held":
+      return ` by ${at}, which is down`;
     case "pod preempted":
       return ` by ${at}`;
     case "storage in one site":

@@ -1,5 +1,7 @@
 /** The key `demand` of clusters and instance groups, which is the utilization of an instance's vCPUs. */
+
 import type { CpuDemandProfile } from "../../model/instances.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import { HOUR } from "../../text/units.ts";
 import { isMap, withoutUndefined } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
@@ -50,16 +52,57 @@ export const groupDemandType: SchemaType<GroupDemand> = either(
 
 type GroupDemand = Partial<CpuDemandProfile> & { readonly factor?: number };
 
+interface GroupWithDemand {
+  readonly count: number;
+  readonly cpu: number;
+  readonly demand?: GroupDemand;
+}
+
+interface ClusterWithDemand {
+  readonly demand: CpuDemandProfile;
+  readonly instances?: Readonly<Record<string, GroupWithDemand>>;
+}
+
+const surplusScales = new WeakMap<ClusterWithDemand, number>();
+
+function cachedSurplusScaleOf(cluster: ClusterWithDemand): number {
+  const scale = surplusScales.get(cluster) ?? surplusScaleOf(cluster);
+  surplusScales.set(cluster, scale);
+  return scale;
+}
+
 /** Returns the CPU demand of a group. What the group leaves open is as in its cluster. */
-export function cpuDemandOf(
-  cluster: { readonly demand: CpuDemandProfile },
-  { demand = {} }: { readonly demand?: GroupDemand },
-): CpuDemandProfile {
-  const { factor = 1, noise, ...stated } = demand;
+export function cpuDemandOf(cluster: ClusterWithDemand, group: GroupWithDemand): CpuDemandProfile {
+  const { factor, noise, ...stated } = group.demand ?? {};
   const profile = { ...cluster.demand, ...withoutUndefined(stated) };
-  const mean = Math.min(1, factor * profile.mean);
-  const usual = cluster.demand.daily === 0 ? 0 : noiseAt(mean * (1 + profile.daily));
+  const { daily } = profile;
+  const mean =
+    factor === undefined
+      ? profile.mean
+      : Math.min(1 / (1 + daily), factor * profile.mean * cachedSurplusScaleOf(cluster));
+  const usual = cluster.demand.daily === 0 ? 0 : noiseAt(mean * (1 + daily));
   return { ...profile, mean, noise: noise ?? usual };
+}
+
+/**
+ * Returns the scale, at least 1, of all groups with a `factor`. What some of them would demand beyond their
+ * vCPUs at the peak goes to the others, so that their total stays as stated.
+ */
+function surplusScaleOf({ demand: usual, instances = {} }: ClusterWithDemand): number {
+  const groups = Object.values(instances).flatMap(({ count, cpu, demand = {} }) => {
+    const { factor = 0, mean = usual.mean, daily = usual.daily } = demand;
+    return factor > 0 ? { vcpus: count * cpu, peak: factor * mean * (1 + daily) } : [];
+  });
+  let wanted = sumBy(groups, ({ vcpus, peak }) => vcpus * peak);
+  let unscaled = wanted;
+  let scale = 1;
+  for (const { vcpus, peak } of groups.sort((a, b) => b.peak - a.peak).slice(0, -1)) {
+    if (scale * peak <= 1) break;
+    wanted -= vcpus;
+    unscaled -= vcpus * peak;
+    if (unscaled > 0) scale = wanted / unscaled;
+  }
+  return scale;
 }
 
 /**
@@ -72,6 +115,10 @@ function noiseAt(peak: number): number {
 }
 
 function profileOf(written: unknown): CpuDemandProfile {
+  if (isMap(written))
+    throw new InvalidValueError(
+      "only a group of instances takes a map here; for a cluster, write a range such as 20%..40%, or a constant 30%",
+    );
   const parts = String(written).split("..");
   if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
     const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");

@@ -85,9 +85,11 @@ describe("when the hypervisor of a node dies for four hours", () => {
     expectOutagesWithin(nested(`app: {storage: local, ${ON_NODE_1}}`, HOST_DIES), back, back);
   });
 
-  it("responders release a StatefulSet with the out-of-service taint", () => {
+  it("responders release a StatefulSet with the out-of-service taint, unless Nova holds its volume", () => {
     const cluster = "recovery: {people: {takes: 30m}}";
-    expectOutagesWithin(nested(DATABASE, HOST_DIES, { cluster }), 1800 + 10 + 20, 1800 + 20 + 10 + 20);
+    const direct = `app: {kind: StatefulSet, storage: shared, needsToAttach: none, ${ON_NODE_1}}`;
+    expectOutagesWithin(nested(direct, HOST_DIES, { cluster }), 1800 + 10 + 20, 1800 + 20 + 10 + 20);
+    expectOutagesWithin(nested(DATABASE, HOST_DIES, { cluster }), 4 * HOUR + 10 + 20, 4 * HOUR + 10 + 20);
   });
 
   it("vSphere HA brings the node back before any pod is evicted", () => {

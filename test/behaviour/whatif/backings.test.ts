@@ -414,3 +414,22 @@ test.each([
   const files = cluster([...client("wiki", ["n1"], csi("pure-csi")), ...plugin]);
   expectAnswer(await ask(files, { drain: ["n1"], tolerate: HOUR }), verdict, text);
 });
+
+test("a disk of a node's VM stays with a failed hypervisor that keeps the VM", async () => {
+  const files = {
+    ...rvtools({
+      vms: [vm("n1", 1, { Path: "[disk1] n1/n1.vmx" }), vm("n2", 2), vm("n9", 3)],
+      datastores: [datastore("disk1", [1])],
+    }),
+    ...cluster(
+      [
+        ...running("db", ["n1"], mounting("db"), "StatefulSet"),
+        ...claimed("db", csi("csi.vsphere.vmware.com"), undefined, "ReadWriteOnce"),
+      ],
+      [numberedNode(1), numberedNode(2), numberedNode(9, CONTROL)],
+    ),
+  };
+  const answer = await ask(files, { fail: ["esx-1"] });
+  expectAnswer(answer, "unsafe", "its volume stays attached until esx-1 returns");
+  expect((await drill(files, "esx-1")).db).toBeGreaterThanOrEqual(WHOLE);
+});

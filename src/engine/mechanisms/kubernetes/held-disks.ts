@@ -39,9 +39,11 @@ export class HeldDisks {
 
   /** Returns whether the volume of `replica` must stay on its node. If so, it is retried later. */
   hold(replica: number): boolean {
-    const isHeld = this.hypervisorHolding(replica) !== NONE;
-    if (isHeld) this.held.set(replica, true);
-    return isHeld;
+    const host = this.hypervisorHolding(replica);
+    if (host === NONE) return false;
+    if (!this.held.has(replica)) this.context.events.noted("volume held", replica, host);
+    this.held.set(replica, true);
+    return true;
   }
 
   instanceLost(instance: number): void {

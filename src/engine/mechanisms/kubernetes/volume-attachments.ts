@@ -128,9 +128,9 @@ export class VolumeAttachments {
     return this.awaited[replica];
   }
 
-  /** Returns the hypervisor that refuses to detach the volume of `replica`, or -1. */
+  /** Returns the hypervisor that would refuse to detach the volume of `replica`, or -1. */
   hypervisorHolding(replica: number): number {
-    return this.status[replica] === HELD ? this.heldDisks.hypervisorHolding(replica) : NONE;
+    return this.status[replica] === DETACHED ? NONE : this.heldDisks.hypervisorHolding(replica);
   }
 
   private check(replica: number): void {

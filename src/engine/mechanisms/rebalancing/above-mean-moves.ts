@@ -4,8 +4,8 @@
  * above the mean plus the policy's `deviation`, and appropriately utilized in between. Soft taints make the
  * scheduler try these three tiers in order.
  *
- * A run evicts from the overutilized hosts, highest score first, up to its limits. Prometheus reports no usage
- * per pod, so the run never notices that a host is already relieved.
+ * A run evicts from the overutilized hosts, highest score first, up to its limits. Prometheus reports no
+ * usage per pod, so the run never notices that a host is already relieved.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { sortRange } from "../../../kernel/sort-positions.ts";

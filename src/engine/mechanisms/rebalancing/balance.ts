@@ -170,7 +170,9 @@ export class ClusterLoadView {
     );
   }
 
-  /** Returns whether load balancing may move the instance alone, which excludes members of affinity groups. */
+  /**
+   * Returns whether load balancing may move the instance alone, which excludes members of affinity groups.
+   */
   isMovable(instance: number): boolean {
     return !this.state.isInAffinityGroup(instance) && this.canMigrate(instance);
   }

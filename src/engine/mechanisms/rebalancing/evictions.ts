@@ -83,8 +83,8 @@ export class DeschedulerEvictions {
 
   /**
    * Returns whether the descheduler can evict `instance`. It leaves alone an instance that is bound to its
-   * host's disks, that must migrate but cannot, that operators have exempted, that is in its cooldown, or whose
-   * host is at its limit.
+   * host's disks, that must migrate but cannot, that operators have exempted, that is in its cooldown, or
+   * whose host is at its limit.
    */
   isPossible(instance: number): boolean {
     const { model, state } = this.context;

@@ -1,6 +1,6 @@
 /**
- * Measures the load of a cluster's hosts as its rebalancer does. A migrating instance counts toward its target
- * host. A host's position is its index among the hosts of the cluster.
+ * Measures the load of a cluster's hosts as its rebalancer does. A migrating instance counts toward its
+ * target host. A host's position is its index among the hosts of the cluster.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { usedBytesOf } from "../../../model/instances.ts";
@@ -20,7 +20,9 @@ export class HostMeter {
   readonly cpus: readonly number[];
   /** Whether the loads change with the hourly CPU demand. */
   readonly followsDemand: boolean;
-  /** The used fraction of the memory at each position as of its last `loadOf`, if the rebalancer counts it. */
+  /**
+   * The used fraction of the memory at each position as of its last `loadOf`, if the rebalancer counts it.
+   */
   readonly memoryShare: Float64Array | undefined;
   /** `memoryShare`, if it is a term of the load. */
   readonly addedShare: Float64Array | undefined;

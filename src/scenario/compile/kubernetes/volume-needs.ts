@@ -28,7 +28,9 @@ export function volumeNeedsOf(
   return needs.map((need) => ({ ...need, isForNewPods: false, isForVolume: true }));
 }
 
-/** Returns when a volume leaves a node whose hypervisor is down, or undefined if it does not wait for that. */
+/**
+ * Returns when a volume leaves a node whose hypervisor is down, or undefined if it does not wait for that.
+ */
 export function diskReleaseOf(
   compilation: Compilation,
   group: number,
