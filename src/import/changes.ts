@@ -96,11 +96,12 @@ export function changesBetweenImports(
 
 /**
  * A `JSON.stringify` replacer that drops values that should not count as changes: keys that cannot affect the
- * downtime, the used memory (a momentary reading), and disk sizes, which `significantDisks` covers.
+ * downtime, the used memory and each group's share of the CPU (momentary readings), and disk sizes, which
+ * `significantDisks` covers.
  */
 function significantValue(key: string, value: unknown): unknown {
   return typeof value !== "object" &&
-    [SOFTWARE_KEY, "sockets", "threadsPerCore", "usedMemory", "disk"].includes(key)
+    [SOFTWARE_KEY, "sockets", "threadsPerCore", "usedMemory", "factor", "disk"].includes(key)
     ? undefined
     : value;
 }
@@ -282,7 +283,7 @@ function hostChanges(before: Model, now: Model): string[] {
  * reflect the number and sizes of the group's VMs. A change in the number of VMs is reported per cluster
  * instead.
  */
-const SIZE_KEYS = ["count", "cpu", "memory", "usedMemory", "reserved", "disk"];
+const SIZE_KEYS = ["count", "cpu", "memory", "usedMemory", "demand", "reserved", "disk"];
 
 /**
  * Describes the changes to instance groups and their rules, then to workloads, then to the number of VMs,

@@ -17,8 +17,8 @@ export interface ClassifiedVm extends VmConstraints {
   readonly role: string | undefined;
   /** The VM's vCPUs and its memory in GiB, each rounded up to a power of two. */
   readonly sizeClass: readonly [cpu: number, memory: number];
-  /** True if the VM uses much more CPU than the others, and is not a Kubernetes node. */
-  readonly isBusy: boolean;
+  /** True if the VM is in a group of its own because it uses much more CPU than others of its size. */
+  readonly isBusy?: boolean;
   /** The VM's settings. `storage` is set only if it differs from the cluster's default storage. */
   readonly settings: Vm["settings"];
   /**

@@ -98,7 +98,7 @@ export function instanceGroups(
     groupByKey(members, (member) => familyKeyOf(context, member, zones)),
     ([key]) => key,
   )
-    .map(([, same]) => same)
+    .flatMap(([, same]) => splitByUsage(same, resources.usage))
     // Large VMs are placed first, because small ones fit anywhere.
     .sort(
       ([a], [b]) =>
@@ -145,7 +145,7 @@ function inDrainOrder({ cluster }: ClusterWriteContext, members: ClassifiedVm[])
 
 function memberOf(
   { prefixOf }: ClusterWriteContext,
-  { storage, vcenter, usage }: GroupResources,
+  { storage, vcenter }: ClusterHostsAndStorage,
   vm: Vm,
   bounds: VmConstraints = {},
 ): ClassifiedVm {
@@ -166,7 +166,6 @@ function memberOf(
             ? "workers"
             : "others",
     role: node && prefixOf(node) + node.role,
-    isBusy: node === undefined && usage.isBusy(vm),
     sizeClass: [upTo(cpu), upTo(memory / GIB)],
     settings: { ...vm.settings, storage: storage.of(vm) === storage.usual ? undefined : storage.of(vm) },
   };
@@ -185,7 +184,6 @@ function familyKeyOf(
     sizeClass,
     settings,
     preferred,
-    isBusy,
   }: ClassifiedVm,
   zones: HostsByZone,
 ): string {
@@ -199,11 +197,21 @@ function familyKeyOf(
     ),
     ...(zones.has(vm.zone) && vm.isPinnedToZone === false ? ["unpinned"] : []),
     ...(preferred?.map((host) => names.of(host)).sort() ?? []),
-    ...(isBusy ? ["busy"] : []),
   ];
   const rule = apart && [apart.name, cluster.rules.indexOf(apart)];
   const hostNames = compatible.map((host) => names.of(host)).sort();
   return JSON.stringify([kind, role, rule, sizeKey, hostNames, ...(together ? [together] : [])]);
+}
+
+/**
+ * Separates the busy VMs of a family from the others. A family that is busy throughout keeps its name, so a
+ * change of load alone never removes a group's plain name.
+ */
+function splitByUsage(family: ClassifiedVm[], usage: RelativeCpuUsage): ClassifiedVm[][] {
+  if (family[0].kind !== "others") return [family];
+  const usual = family.filter(({ vm }) => !usage.isBusy(vm));
+  const busy = family.filter(({ vm }) => usage.isBusy(vm)).map((member) => ({ ...member, isBusy: true }));
+  return usual.length === 0 || busy.length === 0 ? [family] : [usual, busy];
 }
 
 function recoveryKeyOf({ referenceTo }: ClusterWriteContext, { vm, settings }: ClassifiedVm): string {

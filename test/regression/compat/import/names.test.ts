@@ -65,7 +65,13 @@ test.each([
   const imported = await quorate(["import", ...exportsIn(inFolder()), ...smallRun], inFolder());
   expect(imported).toMatchObject({ code: 0, stderr: "" });
   // The header that 0.2.0 wrote is recognized, and the old file is compared under the user's scenario.
-  expect(imported.stdout).toMatch(hasGrown ? /^Changes since the last import/ : /^Nothing has changed/);
+  // Without growth, demand now varies, and VMs start on their exported hosts. Nothing else has changed.
+  const [changes] = imported.stdout.split("\n\n");
+  expect(changes).toMatch(/^Changes since the last import/);
+  const others = changes
+    .split("\n")
+    .filter((line) => /^ +- /.test(line) && !/demand changed|placed as in/.test(line));
+  expect(others.length > 0).toBe(hasGrown);
   expect(imported.stdout).not.toContain("is not valid");
   expect(readFileSync(inFolder("scenario.yaml"), "utf8")).toBe(overlay);
   expect(await quorate(["run", "scenario.yaml", ...smallRun], inFolder())).toMatchObject({ code: 0 });

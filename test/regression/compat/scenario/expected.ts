@@ -42,9 +42,11 @@ function read(testCase: Case): ResolvedScenario {
 function expectedOf(testCase: Case): Fields {
   // Common-cause failures now split a member's downtime instead of its failure rate, so lifetimes differ.
   const isShared = /beta|alpha|mgl/.test(labelOf(testCase));
-  // The default boot time of hosts and Masakari's retry time were corrected. Explicit values still apply.
+  // The default boot time of hosts, Masakari's retry time and the variation of demand were corrected. Explicit
+  // values still apply.
   const isCorrectedDefault = (key: string) =>
     (testCase.path.endsWith(".count") && key.endsWith(": boot")) ||
+    (testCase.path.startsWith("hostedControlPlanes") && /demand: (noise|correlation)$/.test(key)) ||
     (testCase.value === "masakari" && key.endsWith(": attempts"));
   // A hosted control plane with one tenant is no set of identical services.
   const isUngrouped = (key: string) => testCase.path.endsWith(".guest") && key.endsWith(": oneOf");
