@@ -137,15 +137,23 @@ services:
   expect(quick[0][0].length).toBeGreaterThan(50);
 });
 
-test("skipping a cluster's quiet hours gives the same results as evaluating every hour", () => {
-  const model = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 10);
-  const quick = simulate(model, cases(1));
-  vi.spyOn(CpuDemandTracker.prototype, "rest").mockReturnValue();
-  const slow = simulate(model, cases(1));
-  expect(quick.activity.events[0]).toBeLessThan(0.7 * slow.activity.events[0]);
-  expect(quick.migrations).toEqual(slow.migrations);
-  expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
-});
+// At the default threshold, DRS acts in most daytime hours of this site, so fewer hours can be skipped.
+test.each([
+  [2, 0.7],
+  [3, 1],
+])(
+  "skipping quiet hours at threshold %i gives the same results as evaluating every hour",
+  (threshold, share) => {
+    const changes = { "clusters.prod.rebalancing": { drs: { threshold } } };
+    const model = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml", changes)), 10);
+    const quick = simulate(model, cases(1));
+    vi.spyOn(CpuDemandTracker.prototype, "rest").mockReturnValue();
+    const slow = simulate(model, cases(1));
+    expect(quick.activity.events[0]).toBeLessThan(share * slow.activity.events[0]);
+    expect(quick.migrations).toEqual(slow.migrations);
+    expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
+  },
+);
 
 test.each([
   ["vsphere", "array"],
