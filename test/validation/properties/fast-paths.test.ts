@@ -144,8 +144,12 @@ test.each([
 ])(
   "skipping quiet hours at threshold %i gives the same results as evaluating every hour",
   (threshold, share) => {
-    const changes = { "clusters.prod.rebalancing": { drs: { threshold } } };
-    const model = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml", changes)), 10);
+    const site = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 10);
+    const clusters = site.clusters.map((each) => ({
+      ...each,
+      rebalancing: { ...each.rebalancing, threshold },
+    }));
+    const model = { ...site, clusters };
     const quick = simulate(model, cases(1));
     vi.spyOn(CpuDemandTracker.prototype, "rest").mockReturnValue();
     const slow = simulate(model, cases(1));
