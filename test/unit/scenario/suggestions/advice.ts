@@ -22,6 +22,7 @@ export const ERRORS: readonly Advice[] = [
     "PROD.storage: san, domains.array-a: null, domains.array-b: null, PROD.instances.db.storage: null",
     "domains.«san: {}»",
   ],
+  ["PROD.demand: {factor: 2}", "PROD.demand: «20%..40%»"],
   ["gaps: accepted", "«gaps: {missing-dns: accepted}»"],
   ["gaps: {NAME: true}", "gaps: {«NAME: accepted»}"],
   // These cases have mistakes in links, stretched storage, failover and recovery objectives.
