@@ -8,13 +8,13 @@ import type { MechanismContext } from "../context.ts";
 
 /** The plugin's defaults for the window and for the longest cooldown, in seconds (defaults.go). */
 const WINDOW = 48 * 3600;
-const LONGEST = 6 * 3600;
-/** The number of migrations that are remembered. With so many, a cooldown of 3 min reaches `LONGEST`. */
-const REMEMBERED = 8;
+const COOLDOWN_MAX = 6 * 3600;
+/** The length of each VM's migration history. Seven doublings take any cooldown from 3 min to the maximum. */
+const HISTORY_LENGTH = 8;
 
 export class MigrationCooldowns {
   private readonly context: MechanismContext;
-  /** For each instance, the times at which its last `REMEMBERED` migrations ended, latest first. */
+  /** For each instance, the times at which its last `HISTORY_LENGTH` migrations ended, latest first. */
   private readonly endedAt: JournaledTimes;
   private readonly cooledAt: JournaledTimes;
 
@@ -23,7 +23,7 @@ export class MigrationCooldowns {
     this.context = context;
     const isUsed = model.clusters.some(({ rebalancing }) => rebalancing.enabled && rebalancing.cooldown);
     const instances = isUsed ? model.instances.length : 0;
-    this.endedAt = engine.arrays.times(REMEMBERED * instances, -Infinity);
+    this.endedAt = engine.arrays.times(HISTORY_LENGTH * instances, -Infinity);
     this.cooledAt = engine.arrays.times(instances, -Infinity);
   }
 
@@ -44,13 +44,13 @@ export class MigrationCooldowns {
     if (first === 0) return;
     const { endedAt } = this;
     const { now } = this.context.engine.queue;
-    const row = REMEMBERED * instance;
-    for (let i = REMEMBERED - 1; i > 0; i--) endedAt.set(row + i, endedAt.of(row + i - 1));
+    const row = HISTORY_LENGTH * instance;
+    for (let i = HISTORY_LENGTH - 1; i > 0; i--) endedAt.set(row + i, endedAt.of(row + i - 1));
     endedAt.set(row, now);
     // The cooldown is doubled i - 1 times once the i-th earlier migration has left the window.
     let seconds = Math.max(first, now - started);
-    let end = now + LONGEST;
-    for (let i = 1; i < REMEMBERED; i++, seconds *= 2)
+    let end = now + COOLDOWN_MAX;
+    for (let i = 1; i < HISTORY_LENGTH; i++, seconds *= 2)
       end = Math.min(end, Math.max(now + seconds, endedAt.of(row + i) + WINDOW));
     this.cooledAt.set(instance, end);
   }
@@ -58,7 +58,7 @@ export class MigrationCooldowns {
   /** Forgets the migrations of a stopped VM, because the plugin tracks each running instance separately. */
   instanceLost(instance: number): void {
     if (this.endOf(instance) === -Infinity) return;
-    for (let i = 0; i < REMEMBERED; i++) this.endedAt.set(REMEMBERED * instance + i, -Infinity);
+    for (let i = 0; i < HISTORY_LENGTH; i++) this.endedAt.set(HISTORY_LENGTH * instance + i, -Infinity);
     this.cooledAt.set(instance, -Infinity);
   }
 }
