@@ -77,6 +77,8 @@ function mixIn(words: Int32Array, at: number, text: string): void {
 }
 
 export class RandomStreams {
+  /** Whether any stream has ever given a number. It is no part of the simulation state. */
+  hasDrawn = false;
   private readonly names: readonly string[];
   /**
    * The indexes of the streams that have the same name as an earlier stream. Undefined until the first draw.
@@ -185,6 +187,7 @@ export class RandomStreams {
   }
 
   private seed(stream: number): void {
+    this.hasDrawn = true;
     if (this.hasKey[stream] !== 1) this.computeKey(stream);
     const { words, keys, replication } = this;
     const at = WIDTH * stream;

@@ -115,6 +115,8 @@ export interface InstanceGroup {
   readonly hangsWithHost: boolean;
   /** The size of the instance's volume in its datastore, in bytes. */
   readonly disk: number;
+  /** Set if `disk` is stated, and not assumed. */
+  readonly isDiskKnown?: true;
   /**
    * The space that the instance reserves on its host's disk, in bytes. Absent unless placement counts local
    * disks.

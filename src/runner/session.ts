@@ -22,7 +22,7 @@ import { DEFAULT_PRECISION_GOAL } from "./precision.ts";
 import { runProgressReporter } from "./provisional.ts";
 import { checkpointStoredRun } from "./reuse-result.ts";
 import { resultStorageSpecFor } from "./run-tables.ts";
-import { initialRunSize } from "./sizing/initial-size.ts";
+import { initialRunSize, sizeUnlessExact } from "./sizing/initial-size.ts";
 import { readStoredRun } from "./stored/stored-run.ts";
 
 type SessionOptions = MultiRunOptions & { readonly part?: Shard };
@@ -102,7 +102,8 @@ export class RunSession {
     const samplings = await this.prepare();
     const folder = this.job?.stage();
     const events = DEFAULT_PRECISION_GOAL.events / this.#designs.length;
-    const { replications = { ...DEFAULT_PRECISION_GOAL, events }, onProgress } = this.#options;
+    const { replications: asked = { ...DEFAULT_PRECISION_GOAL, events }, onProgress } = this.#options;
+    const replications = sizeUnlessExact(this.#designs, asked);
     for (const [i, design] of this.#designs.entries()) {
       const options: RunnerOptions = {
         ...this.#options,

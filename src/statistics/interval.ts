@@ -32,6 +32,7 @@ export interface Interval {
  * - `approximate`: the estimate is synthesized from episodes, and the interval is widened to cover the one
  *   from years without importance sampling.
  * - `censored`: the value is a lower bound, because the horizon cut it off.
+ * - `exact`: nothing in the scenario is random, so both bounds equal the estimate.
  * - `lasting effect`: the interval is widened for a failure whose effect the run has hardly sampled.
  * - `later years`: most of the upper margin is for what outlasts the warm-up.
  * - `pooled`: the estimate is the mean of identical services.
@@ -43,6 +44,7 @@ export interface Interval {
 export type IntervalQualifier =
   | "approximate"
   | "censored"
+  | "exact"
   | "lasting effect"
   | "later years"
   | "pooled"

@@ -33,3 +33,12 @@ export function withIntervalQualifier(
 export function withIntervalMethod({ qualifiers: _, ...interval }: Interval, method: string): Interval {
   return { ...interval, method };
 }
+
+/** Returns `interval` as a value without sampling error. A censored value stays a lower bound. */
+export function asExact(interval: Interval): Interval {
+  const { estimate, confidence } = interval;
+  if (!Number.isFinite(estimate) || Number.isNaN(confidence) || hasQualifier(interval, "censored"))
+    return interval;
+  const method = "exact, because nothing is random";
+  return { ...interval, lower: estimate, upper: estimate, method, qualifiers: ["exact"] };
+}

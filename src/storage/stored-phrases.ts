@@ -12,6 +12,7 @@ import type { Interval, IntervalQualifier } from "../statistics/interval.ts";
 const QUALIFIER_PHRASES: readonly (readonly [IntervalQualifier, ...phrases: string[]])[] = [
   ["approximate", "; approximate, widened to cover the unforced years"],
   ["censored", "longest seen, cut off by the horizon"],
+  ["exact", "exact, because nothing is random"],
   ["lasting effect", "; widened for a lasting effect"],
   ["later years", "; widened for later years"],
   ["pooled", "; mean of the identical services"],

@@ -14,6 +14,7 @@ import {
 import { negligibleDowntimeOf } from "../../metrics/definitions/service/negligible.ts";
 import { slosOf } from "../../metrics/definitions/service/thresholds.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
+import { asExact } from "../../statistics/qualifiers.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { normalizeRow } from "../../tables/row.ts";
@@ -41,6 +42,8 @@ export interface VariantSample {
   readonly unseen?: UnseenFailureBounds;
   /** The difference that is too small to matter, in the unit in which differences are reported. */
   readonly negligible?: number;
+  /** Whether nothing in the variant is random. */
+  readonly isExact?: boolean;
 }
 
 /**
@@ -64,6 +67,7 @@ export function totalCostSample(run: ServiceRecords): VariantSample | undefined 
     fixed: costTotals(cost).least,
     margins: { below: sumBy(margins, ({ below }) => below), above: sumBy(margins, ({ above }) => above) },
     unseen: unseenFailureCostBounds(run),
+    isExact: run.model.isExact?.(),
   };
 }
 
@@ -78,6 +82,7 @@ export function serviceMetricSample(
     values: rates(run, service),
     margins: accountMargins(run.services[service], quantity),
     unseen: unseenFailureBounds(run, service, (failure) => unseen(failure, run)),
+    isExact: run.model.isExact?.(),
     negligible: quantity === "downtime" ? negligibleDowntimeOf(slosOf(run.model.services[service])) : 0,
   };
 }
@@ -95,7 +100,9 @@ export function differenceOfSamples(
 ): Difference {
   const replications = Math.min(later.values.length, earlier.values.length);
   const [first, second] = [earlier, later].map(({ values }) => values.subarray(0, replications));
-  const paired = pairedDifference(first, second, confidence, comparisons);
+  const sample = pairedDifference(first, second, confidence, comparisons);
+  const paired =
+    earlier.isExact && later.isExact ? { ...sample, difference: asExact(sample.difference) } : sample;
   const differences = second.map((value, replication) => value - first[replication]);
   const [subtracted, added] = [earlier, later].map(({ margins = NO_ACCOUNT_MARGINS }) => margins);
   const lasting = { below: added.below + subtracted.above, above: added.above + subtracted.below };

@@ -58,7 +58,7 @@ export function countVmsWithUnknownDisk(
 ): number {
   const unstated = sumBy(instanceGroupsOf(scenario, name), ({ key, spec }) => {
     const group = valueAt(written, ["clusters", name, "instances", key]);
-    return group === undefined || valueAt(group, ["disk"]) !== undefined ? 0 : spec.count;
+    return group === undefined || spec.isDiskStated ? 0 : spec.count;
   });
   // An import writes the assumed disk size into the estate, so only the `missing-disk-sizes` entry in `gaps`
   // shows that the real size was unknown.

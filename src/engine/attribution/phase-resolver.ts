@@ -40,6 +40,14 @@ export class RecoveryPhaseResolver {
   private cluster = NONE;
   private moment = NONE;
   private nearest = REPAIR_PHASE;
+  /**
+   * For each service, its phase, and the number of the outermost `phaseOf` that found it. Without them, a
+   * shared dependency would be resolved once for every path to it.
+   */
+  private readonly phases: Uint8Array;
+  private readonly resolvedIn: Float64Array;
+  private query = 0;
+  private depth = 0;
 
   constructor({ model, parts, reasons, terms, blockers }: AttributionSources) {
     this.model = model;
@@ -47,10 +55,23 @@ export class RecoveryPhaseResolver {
     this.reasons = reasons;
     this.terms = terms;
     this.blockers = blockers;
+    this.phases = new Uint8Array(model.services.length);
+    this.resolvedIn = new Float64Array(model.services.length);
   }
 
   /** Returns the recovery phase of a service that is down, which is the farthest of those of its blockers. */
   phaseOf(service: number): RecoveryPhase {
+    if (this.depth === 0) this.query++;
+    if (this.resolvedIn[service] !== this.query) {
+      this.depth++;
+      this.phases[service] = this.farthestPhaseOf(service);
+      this.depth--;
+      this.resolvedIn[service] = this.query;
+    }
+    return this.phases[service];
+  }
+
+  private farthestPhaseOf(service: number): RecoveryPhase {
     const { stack } = this.blockers;
     const part = this.parts.firstService + service;
     const list = this.blockers.list(part);

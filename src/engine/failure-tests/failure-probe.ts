@@ -1,5 +1,6 @@
 /**
  * A simulation that runs to a healthy state once, and restores that state before each failure that it tests.
+ * A verdict must not rest on luck, so every volume that can stall does.
  */
 import { Simulation, type SimulationSnapshot } from "../simulation.ts";
 
@@ -11,6 +12,7 @@ export class FailureTestSimulation extends Simulation {
    * `prepare` runs just after the replication begins.
    */
   beginHealthy(seed: string, replication: number, at: number, prepare?: () => void): SimulationSnapshot {
+    this.mechanisms.volumes.stalls.sparesNone = true;
     this.begin(seed, replication);
     prepare?.();
     this.advance(at);

@@ -12,10 +12,8 @@ import { withSiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
 import { YEAR } from "../../text/units.ts";
 import { largestRoomAfterEachLoss } from "../rare-events/evidence/spare-capacity.ts";
-import { searchedPlacementCount } from "../rare-events/evidence/unlucky-placements.ts";
 import { Simulation } from "../simulation.ts";
 import { PlacementRiskScorer } from "./placement-risk.ts";
-import { UnruledMembers } from "./unruled-members.ts";
 
 const SEED = "placement drift";
 /** The placement is scored this often, in the second half of each path. */
@@ -43,21 +41,14 @@ interface AgedPlacement {
 /** The scores of several placements. Higher scores are worse. */
 type Scores = readonly (readonly number[])[];
 
-/** The means of a score that drifts. */
-export interface ScoreRise {
-  readonly score: number;
-  readonly initial: number;
-  readonly aged: number;
-}
-
 export class DriftProbe {
   private readonly model: Model;
   private readonly risks: PlacementRiskScorer;
   private readonly length: number;
   // These fields hold the evidence of the last `risesWithin`.
   private initial: Scores = [];
-  /** Sets of aged placements, each with the number of samples that it counts as. */
-  private evidence: { readonly aged: readonly AgedPlacement[]; readonly samples: number }[] = [];
+  private aged: readonly AgedPlacement[] = [];
+  private paths = 0;
 
   /** `length` is the time for which each path ages, in seconds. It must be a whole number of days. */
   constructor(model: Model, length: number) {
@@ -66,62 +57,38 @@ export class DriftProbe {
     this.risks = new PlacementRiskScorer(model);
   }
 
-  /** Returns the scores that rise within `seconds`. Failures are accelerated to fit that time into a path. */
-  risesWithin(seconds: number): ScoreRise[] {
+  /**
+   * Returns whether a score rises within `seconds`. Failures are accelerated to fit that time into a path.
+   */
+  risesWithin(seconds: number): boolean {
     const accelerated = withSiteFactors(this.model, { rates: seconds / this.length, times: 1 });
     const simulation = new Simulation(withSettling(accelerated, this.length));
     this.initial = this.initialScores(simulation);
-    const unruled = new UnruledMembers(simulation.context, this.risks.smallGroups());
-    const { aged, paths } = this.agedPlacements(simulation, unruled);
-    // The snapshots of one path are correlated, and count as two samples.
-    this.evidence = [{ aged, samples: 2 * paths }];
-    if (!unruled.haveMoved) return this.rises();
-    // A few paths miss the rare placements in which members share a host or a domain.
-    const start = this.placementOf(simulation);
-    const samples = searchedPlacementCount(this.model);
-    const scattered = unruled.scatter(start.hostOf, SEED, samples, (hostOf) => ({
-      placement: { ...start, hostOf: hostOf.slice() },
-      firstHostOf: start.hostOf,
-      shortages: [],
-    }));
-    this.evidence.push({ aged: scattered, samples });
+    const { aged, paths } = this.agedPlacements(simulation);
+    this.aged = aged;
+    this.paths = paths;
     return this.rises();
   }
 
   /** Returns the instances that load balancing moves several times within `seconds`, without any failure. */
   mixedWithin(seconds: number): number[] {
-    const simulation = this.quietSimulation(seconds);
+    const quiet = { ...withoutRandomFaults(this.model), start: this.model.start };
+    const simulation = new Simulation(withSettling(quiet, seconds));
     simulation.begin(SEED, 0);
     simulation.advance(simulation.context.engine.start + seconds);
     const { movesOf } = simulation.mechanisms.rebalancing;
     return [...movesOf.keys()].filter((instance) => movesOf[instance] >= MOVES_TO_MIX);
   }
 
-  /** Returns the rises of the last `risesWithin` that remain if `restored` are back on their first hosts. */
-  rises(restored: readonly number[] = []): ScoreRise[] {
-    for (const { aged, samples } of this.evidence) {
-      const scores = aged.map(({ placement, firstHostOf, shortages }) => {
-        const hostOf = placement.hostOf.slice();
-        for (const instance of restored) hostOf[instance] = firstHostOf[instance];
-        return [...this.risks.of({ ...placement, hostOf }), ...shortages];
-      });
-      const rises = risesOf(this.initial, scores, samples);
-      if (rises.length > 0) return rises;
-    }
-    return [];
-  }
-
-  /** Returns the mean of each score after planned work alone has moved the instances. */
-  meansAfterPlannedWork(): number[] {
-    const { aged } = this.agedPlacements(this.quietSimulation(this.length));
-    const scores = aged.map(({ placement, shortages }) => [...this.risks.of(placement), ...shortages]);
-    return scores[0].map((_, score) => momentsOf(scores.map((each) => each[score])).mean);
-  }
-
-  private quietSimulation(seconds: number): Simulation {
-    return new Simulation(
-      withSettling({ ...withoutRandomFaults(this.model), start: this.model.start }, seconds),
-    );
+  /** Returns whether the last `risesWithin` holds if `restored` are back on their first hosts. */
+  rises(restored: readonly number[] = []): boolean {
+    const scores = this.aged.map(({ placement, firstHostOf, shortages }) => {
+      const hostOf = placement.hostOf.slice();
+      for (const instance of restored) hostOf[instance] = firstHostOf[instance];
+      return [...this.risks.of({ ...placement, hostOf }), ...shortages];
+    });
+    // The snapshots of one path are correlated, and count as two samples.
+    return hasRise(this.initial, scores, 2 * this.paths);
   }
 
   private initialScores(simulation: Simulation): Scores {
@@ -132,10 +99,7 @@ export class DriftProbe {
     });
   }
 
-  private agedPlacements(
-    simulation: Simulation,
-    unruled?: UnruledMembers,
-  ): { aged: AgedPlacement[]; paths: number } {
+  private agedPlacements(simulation: Simulation): { aged: AgedPlacement[]; paths: number } {
     const { engine, state } = simulation.context;
     const usual = Math.max(RECOVERY_SECONDS.least, this.model.start.warmUp);
     const recovery = Math.min(usual, RECOVERY_SECONDS.most, this.length / 2);
@@ -143,7 +107,6 @@ export class DriftProbe {
     let paths = 0;
     for (let events = 0; paths < PATHS.least || (paths < PATHS.most && events < PATHS.events); paths++) {
       simulation.begin(SEED, paths);
-      unruled?.begin();
       const firstHostOf = state.hostOf.slice();
       for (let snapshot = 1; snapshot <= SNAPSHOTS; snapshot++) {
         const time = engine.start + ((this.length - recovery) * (SNAPSHOTS + snapshot)) / (2 * SNAPSHOTS);
@@ -155,7 +118,6 @@ export class DriftProbe {
             firstHostOf,
             shortages: this.shortagesOf(simulation),
           });
-          unruled?.noteMoves();
         });
       }
       simulation.end(0);
@@ -180,12 +142,12 @@ export class DriftProbe {
   }
 }
 
-/** Returns the scores whose mean is clearly higher in `aged`, which counts as `samples` samples. */
-function risesOf(initial: Scores, aged: Scores, samples: number): ScoreRise[] {
-  return aged[0].flatMap((_, score) => {
+/** Returns whether the mean of a score is clearly higher in `aged`, which counts as `samples` samples. */
+function hasRise(initial: Scores, aged: Scores, samples: number): boolean {
+  return aged[0].some((_, score) => {
     const [before, after] = [initial, aged].map((scores) => momentsOf(scores.map((each) => each[score])));
     const error = Math.sqrt(variance(before) * (1 / before.count + 1 / samples));
     const least = Math.max(RISE_MIN.share * before.mean, RISE_MIN.standardErrors * error, RISE_MIN.absolute);
-    return after.mean - before.mean > least ? { score, initial: before.mean, aged: after.mean } : [];
+    return after.mean - before.mean > least;
   });
 }

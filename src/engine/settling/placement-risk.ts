@@ -15,7 +15,6 @@ import { failuresByNode, isScored } from "../rare-events/evidence/placement-expo
 const RESTART_SECONDS = 300;
 /** A group that tolerates more losses than this is taken to fail only through its single points. */
 const TOLERANCE_MAX = 8;
-const SMALL_TOLERANCE_MAX = 2;
 
 type PointsOf = (node: number) => readonly number[];
 
@@ -52,19 +51,6 @@ export class PlacementRiskScorer {
         (weight, i) => sumBy(pointsOf(root), (point) => weight[point]) + sumBy(ofGroups, (each) => each[i]),
       );
     });
-  }
-
-  /** Returns the instances of each redundant group that is small enough for one host to hold too many. */
-  smallGroups(): number[][] {
-    const { model, nodes, owned } = this.graph;
-    return owned
-      .flat()
-      .filter(
-        ({ kind, tolerance }) => kind !== "replicas" && tolerance > 0 && tolerance <= SMALL_TOLERANCE_MAX,
-      )
-      .map(({ members }) =>
-        members.map((member) => member - nodes.firstInstance).filter((i) => model.instances[i] !== undefined),
-      );
   }
 
   /** Returns the redundant groups without any one of which `root` is down. */

@@ -1,25 +1,32 @@
-/** Decides for how long the placements of a model age before its default warm-up. */
+/**
+ * Decides for how long the placements of a model age before its default warm-up. They reach their stated age,
+ * unless a part of that time cannot matter.
+ */
 
 import { mean } from "../../kernel/distributions.ts";
 import { isRebalanced } from "../../model/clusters.ts";
 import { DAY, WEEK } from "../../model/hours.ts";
 import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
-import { withSettling } from "../../model/start/start.ts";
+import { PLACEMENT_AGE_MAX, withSettling } from "../../model/start/start.ts";
 import { YEAR } from "../../text/units.ts";
+import { HostFailures } from "../rare-events/evidence/host-failures.ts";
+import { placedGroupsOf } from "../rare-events/evidence/placed-groups.ts";
 import { PlacementExposureScorer } from "../rare-events/evidence/placement-exposure.ts";
+import { TimedSources } from "../rare-events/evidence/timed-sources.ts";
+import { WorstPlacementFinder, type WorstPlacements } from "../rare-events/evidence/worst-placements.ts";
 import { DriftProbe } from "./drift-probe.ts";
 
-/** The limits on the time for which failures need to settle a placement, in years. They are assumptions. */
-const SETTLING_YEARS = { least: 10, most: 40 };
+/** The limits on the time that the probe covers, in years. It exceeds the age, to reveal a slow drift. */
+const COVERED_YEARS = { least: 10, most: 40 };
 /** Two members that start apart reach 98 % of their long-run chance to meet after this many moves each. */
 const FAILURES_PER_HOST = 2;
-/** If planned work alone causes this share of each rise, the placements settle as fast as that work goes. */
-const PLANNED_SHARE_MIN = 0.8;
-/** A short horizon with very frequent events settles for at most the longer of these times. */
-const SETTLING_MAX = { horizons: 10, intervals: 2000 };
-/** A path of the probe lasts at most this long, and at most this share of the settling time. */
+/** A placement has forgotten its start once even the rarest event has occurred this often (assumption). */
+const EVENTS_TO_FORGET = 2000;
+/** A path of the probe lasts at most this long, and at most this share of the time that it covers. */
 const PROBED_MAX = { seconds: 2 * YEAR, share: 0.2 };
+/** A worst placement does not call for aging if it adds less downtime even without restarts (assumption). */
+const MATERIAL_SHARE_OF_TIME = 0.01 / YEAR;
 
 /** The times after which a rebalancer may have mixed a placement, in seconds. */
 const MIXING_TIMES = [4 * WEEK, 26 * WEEK, 2 * YEAR];
@@ -28,7 +35,7 @@ const settled = new WeakMap<Model, Model>();
 
 /** Returns the model that the replications of `model` simulate. It is computed once, and cached. */
 export function withSettledPlacements(model: Model): Model {
-  if (!model.start.mayDrift) return model;
+  if (model.start.placementAge === undefined) return model;
   if (!settled.has(model)) adoptSettling(model, settlingTimeOf(model));
   return settled.get(model) as Model;
 }
@@ -38,6 +45,12 @@ export function settlingOf(model: Model): number {
   return withSettledPlacements(model).start.settling ?? 0;
 }
 
+/** Returns the share of a replication's time that follows the aging of its placement. */
+export function shareAfterSettling(model: Model): number {
+  const simulated = model.start.warmUp + model.horizon;
+  return simulated / (simulated + settlingOf(model));
+}
+
 /** Fills the cache of `withSettledPlacements` with the time that another thread has found. */
 export function adoptSettling(model: Model, seconds: number): void {
   if (!settled.has(model)) settled.set(model, withSettling(model, seconds));
@@ -45,52 +58,73 @@ export function adoptSettling(model: Model, seconds: number): void {
 
 /** Like `adoptSettling`, for the time in a stored result. One that no probe can have found is ignored. */
 export function adoptStoredSettling(model: Model, seconds: number): void {
-  if (seconds >= 0 && seconds <= SETTLING_YEARS.most * YEAR) adoptSettling(model, seconds);
+  if (seconds >= 0 && seconds <= PLACEMENT_AGE_MAX + DAY) adoptSettling(model, seconds);
 }
 
 /** Returns the settling time of `model`. Unless it is cached, it comes from `find`, on another thread. */
 export async function prefetchSettling(model: Model, find: () => Promise<number>): Promise<number> {
-  if (model.start.mayDrift && !settled.has(model)) adoptSettling(model, await find());
+  if (model.start.placementAge !== undefined && !settled.has(model)) adoptSettling(model, await find());
   return settlingOf(model);
 }
 
 function settlingTimeOf(model: Model): number {
+  const { placementAge = 0, warmUp } = model.start;
   if (!hasRandomFaults(model) && model.changes.length === 0) return 0;
-  const seconds = timeForFailures(model);
-  const probed = DAY * Math.ceil(Math.min(PROBED_MAX.seconds, PROBED_MAX.share * seconds) / DAY);
+  const toForget = timeToForget(model);
+  const full = inWholeDays(Math.min(placementAge - warmUp, toForget));
+  const worst = materialPlacementsOf(model);
+  const mayMix = model.clusters.some(isRebalanced) && worst.every(({ isFree }) => isFree);
+  if (worst.length > 0 && !mayMix) return full;
+  const covered = Math.min(toForget, Math.max(placementAge, timeForFailures(model)));
+  const probed = inWholeDays(Math.min(PROBED_MAX.seconds, PROBED_MAX.share * covered));
   const probe = new DriftProbe(model, probed);
-  const rises = probe.risesWithin(seconds);
-  if (rises.length === 0) return 0;
-  const mixing = model.clusters.some(isRebalanced) ? mixingTimeOf(probe, probed) : undefined;
-  if (mixing !== undefined) return mixing;
-  if (model.changes.length === 0) return seconds;
-  const planned = probe.meansAfterPlannedWork();
-  const isPlanned = rises.every(
-    ({ score, initial, aged }) => planned[score] - initial >= PLANNED_SHARE_MIN * (aged - initial),
-  );
-  return isPlanned ? probed : seconds;
+  if (!probe.risesWithin(covered) && worst.length === 0) return 0;
+  const members = worst.flatMap(({ instances }) => instances);
+  return (mayMix && mixingTimeOf(probe, Math.min(probed, full), members)) || full;
 }
 
-/** Returns the time, of at most `most` seconds, in which load balancing moves all that drifts, if it does. */
-function mixingTimeOf(probe: DriftProbe, most: number): number | undefined {
+function materialPlacementsOf(model: Model): WorstPlacements[] {
+  const placed = placedGroupsOf(model);
+  const timed = new TimedSources(model);
+  const finder = new WorstPlacementFinder(placed, new HostFailures(placed, timed));
+  return placed.groups
+    .flatMap((group) => finder.of(group))
+    .filter(
+      ({ failure: { rate, sourceClass }, expected }) =>
+        expected * rate * timed.durationOf(sourceClass) > MATERIAL_SHARE_OF_TIME,
+    );
+}
+
+/**
+ * Returns the time, of at most `most` seconds, in which load balancing moves `members` and all else that
+ * drifts, if it does.
+ */
+function mixingTimeOf(probe: DriftProbe, most: number, members: readonly number[]): number | undefined {
   for (const seconds of MIXING_TIMES.filter((each) => each <= most)) {
     const mixed = probe.mixedWithin(seconds);
     if (mixed.length === 0) return undefined;
-    if (probe.rises(mixed).length === 0) return seconds;
+    if (new Set(members).isSubsetOf(new Set(mixed)) && !probe.rises(mixed)) return seconds;
   }
   return undefined;
 }
 
-/** Returns the time in which failures settle a placement, in seconds. It is a whole number of days. */
+/** Returns the time in which failures would bring a placement to its long run, in seconds. */
 function timeForFailures(model: Model): number {
   const rate = new PlacementExposureScorer(model).leastHostFailureRate();
   const needed = Math.ceil(FAILURES_PER_HOST / (YEAR * rate));
-  const years = Math.max(SETTLING_YEARS.least, Math.min(SETTLING_YEARS.most, needed));
+  return YEAR * Math.max(COVERED_YEARS.least, Math.min(COVERED_YEARS.most, needed));
+}
+
+/** Returns the time after which more aging changes nothing, in seconds. Only fast failures make it short. */
+function timeToForget({ processes, commonCauses, changes }: Model): number {
   const intervals = [
-    ...model.processes.map(({ lifetime }) => mean(lifetime)),
-    ...model.changes.map(({ every }) => every),
-  ];
-  const shortest = intervals.reduce((least, each) => Math.min(least, each), Infinity);
-  const most = Math.max(SETTLING_MAX.horizons * model.horizon, SETTLING_MAX.intervals * shortest);
-  return Math.min(YEAR * years, DAY * Math.ceil(most / DAY));
+    ...processes.map(({ lifetime }) => mean(lifetime)),
+    ...commonCauses.map(({ interval }) => mean(interval)),
+    ...changes.map(({ every }) => every),
+  ].filter(Number.isFinite);
+  return EVENTS_TO_FORGET * intervals.reduce((most, each) => Math.max(most, each), 0) || Infinity;
+}
+
+function inWholeDays(seconds: number): number {
+  return DAY * Math.ceil(seconds / DAY);
 }

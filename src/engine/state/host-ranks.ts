@@ -3,7 +3,9 @@
  * which a scenario lists its hosts. A host's key is a hash of the seed, the replication and the host's name.
  * Variants that share hosts therefore rank them alike, and adding a host does not reorder the others.
  */
+
 import type { StateArrays } from "../../kernel/arrays.ts";
+import { mix } from "../../kernel/mix.ts";
 import { randomStreamKey } from "../../kernel/streams.ts";
 import type { Model } from "../../model/model.ts";
 
@@ -96,11 +98,4 @@ function hashOf(name: string): number {
   let hash = name.length;
   for (let i = 0; i < name.length; i++) hash = mix(hash + name.charCodeAt(i));
   return hash;
-}
-
-/** Scrambles a 32-bit word with the finalizer of MurmurHash3, which is a bijection. */
-function mix(word: number): number {
-  const first = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
-  const second = Math.imul(first ^ (first >>> 13), 0xc2b2ae35);
-  return second ^ (second >>> 16);
 }

@@ -3,6 +3,7 @@
  * them.
  */
 
+import { isDeterministicDrill } from "../../engine/deterministic-drills.ts";
 import { ACTIVITY_COUNTERS } from "../../engine/observers/activity.ts";
 import type { BranchPlan } from "../../engine/rare-events/branching/branch-plan.ts";
 import { nonPoissonFailureChances } from "../../engine/rare-events/branching/sources/regular-causes.ts";
@@ -20,6 +21,7 @@ import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-
 import { nonInfrastructureCauses } from "../../model/causes/infrastructure.ts";
 import type { CostModel } from "../../model/cost.ts";
 import type { WeeklySchedule } from "../../model/hours.ts";
+import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { isDeschedulerStrategy } from "../../model/policies/rebalancing.ts";
@@ -119,6 +121,8 @@ export interface ModelSummary
   readonly regularChances?: readonly number[];
   /** The account of each service. */
   readonly accounts?: readonly (readonly AccountEntry[])[];
+  /** For a drill, returns whether nothing in it is random. */
+  readonly isExact?: () => boolean;
   /** Set if the run uses importance sampling. */
   readonly isForced?: true;
   /**
@@ -199,6 +203,7 @@ export function summarizeModel(
     accounts: accountsOf(model, plan).map((entries, service) => entries.concat(placements[service] ?? [])),
     ...(plan && { isForced: true }),
     ...(plan && isProbed && { isCovered }),
+    ...(isScriptOnly(model) && { isExact: () => isDeterministicDrill(model) }),
     prescanned,
     exchangeable: exchangeableServiceSets(model),
     driftScope: driftScopeOf(model),

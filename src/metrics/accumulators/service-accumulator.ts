@@ -16,6 +16,7 @@ import { SloDowntimeAccumulator } from "./counted-downtime.ts";
 import type { DriftAccumulator } from "./drift.ts";
 import { episodeTotalsOfBranches, type OutageReducer, reducerForOutageLimits } from "./episodes.ts";
 import { ExceedanceAccumulator } from "./exceedances.ts";
+import { HarmedReplicationCounts } from "./harmed-replications.ts";
 import { DataLossAccumulator } from "./loss-accumulator.ts";
 import type { NumberList } from "./number-list.ts";
 import { OutageChainBuilder, type OutageChainLink } from "./outage-chains.ts";
@@ -82,6 +83,7 @@ export class ServiceAccumulator {
    */
   prescanned: readonly PrescannedOutage[] = [];
   readonly lengths = new OutageLengthCounts();
+  harmed = new HarmedReplicationCounts();
   /** Undefined if the service is not tested for drift. */
   halves: DriftAccumulator | undefined;
   /** Set if the service depends on something that outlasts the default warm-up. */
@@ -204,6 +206,7 @@ export class ServiceAccumulator {
     this.#chains = undefined;
     this.yearly.addReplication();
     this.halves?.addReplication();
+    this.harmed.addReplication();
     this.outages.addReplication(rows);
     for (const counted of this.counted) counted.addReplication();
     for (const { breaches } of this.recovery) breaches.addReplication();
@@ -250,6 +253,7 @@ export class ServiceAccumulator {
       if (slo.kind === "rto" && !breaches.isExceededBy(chained?.previous?.longest ?? 0))
         breaches.add(start, isCensored && slo.isScripted ? Infinity : duration, weight, branch);
     this.lengths.add(cause, duration);
+    this.harmed.addDowntime(cause, weight * duration);
     for (const tail of this.tails) if (tail.cause === cause) tail.seconds += weight * duration;
     this.halves?.addOutage(start, weight * duration, cause);
     if (duration > this.longest) {

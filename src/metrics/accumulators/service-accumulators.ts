@@ -22,6 +22,7 @@ import {
 import { groupByKey } from "../../text/format/grouped.ts";
 import { DriftAccumulator } from "./drift.ts";
 import { earlierOutageTest } from "./earlier-outages.ts";
+import { HarmedReplicationCounts } from "./harmed-replications.ts";
 import { NO_PLANNED_DOWNTIME } from "./outage-log.ts";
 import { type ServiceAccumulationSettings, ServiceAccumulator } from "./service-accumulator.ts";
 import { POOLING_FALSE_ALARMS, ServicePool } from "./service-pool.ts";
@@ -114,6 +115,7 @@ export class ServiceAccumulators {
       accumulator.synthesisEffort = Math.min(1, FULL_EFFORT_SLOS / slos);
       accumulator.regularChances = regularChances;
       accumulator.account = accounts[service] ?? [];
+      accumulator.harmed = new HarmedReplicationCounts(accumulator.account);
       accumulator.isCovered = () => isCovered(service);
       accumulator.allowedDowntime = maxMeanDowntimeForSlos({ objective: Number.NaN, ...services[service] });
       accumulator.taken = this.#taken;

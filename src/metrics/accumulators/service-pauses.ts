@@ -12,7 +12,7 @@ export interface DatastorePause {
   readonly mean_s: number;
   /** Whether the loss of any host pauses every volume. */
   readonly layout: "striped" | "volumes";
-  /** For a large Ceph cluster, the fewest hosts whose loss stops every volume. */
+  /** For a large Ceph cluster, the fewest hosts whose loss stops every volume of unknown size. */
   readonly stop_hosts?: number;
   /** The share of the data that really has a copy on each of so many hosts. */
   readonly data_share?: number;
@@ -46,12 +46,15 @@ export function assumedPauseOf(model: Model, service: number): DatastorePause | 
       const datastore = stores[store];
       if (datastore.kind === "external") return [];
       const isStriped = datastore.kind === "replicated" && datastore.layout === "spread";
+      const hasUnknownSize = used.some(
+        (group) => groups[group].store === store && !groups[group].isDiskKnown,
+      );
       return {
         datastore: datastore.name,
         setting,
         mean_s: mean(datastore.pause),
         layout: isStriped ? "striped" : "volumes",
-        ...(isStriped && stopOf(datastore)),
+        ...(isStriped && hasUnknownSize && stopOf(datastore)),
       };
     })
     .sort((a, b) => b.mean_s - a.mean_s)[0];

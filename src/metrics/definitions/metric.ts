@@ -80,15 +80,16 @@ export interface MetricFamilyValue {
 
 /**
  * Estimates every metric in `catalog` from `source`. Returns the intervals by metric name, each passed
- * through `normalizeInterval`.
+ * through `finish`.
  */
 export function estimateCatalogMetrics<Source, Metrics extends MetricCatalog<Source>>(
   catalog: Metrics,
   source: Source,
+  finish = normalizeInterval,
 ): MetricValuesOf<Metrics> {
   return collectMetricValues(catalog, (name) => {
     const value = catalog[name].estimate(source);
-    return value && normalizeInterval(value);
+    return value && finish(value);
   });
 }
 

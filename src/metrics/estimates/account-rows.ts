@@ -8,7 +8,7 @@ import type { AccountRow } from "./manifest.ts";
 export function accountRowsOf({ model, services }: Pick<ServiceRecords, "model" | "services">): AccountRow[] {
   return services.flatMap((accumulator, service) =>
     wideningEntriesOf(accumulator).map(({ entry, samples, share, needed }) => {
-      const { kind, measure, failures, seconds, group, length, shownBy } = entry;
+      const { kind, measure, failures, seconds, group, length, shownBy, remedy } = entry;
       const cause = entry.cause ?? (shownBy && model.causes[shownBy[0]]);
       return {
         service: model.services[service].name,
@@ -16,6 +16,7 @@ export function accountRowsOf({ model, services }: Pick<ServiceRecords, "model" 
         measure,
         ...(cause !== undefined && { cause: causeDisplayName(cause) }),
         ...(group !== undefined && { group, failures_at_once: length }),
+        ...(remedy && { prevented_by: remedy.rule }),
         samples,
         cautious_per_year_s: (YEAR * failures * seconds) / accumulator.observed,
         added_per_year_s: YEAR * share,

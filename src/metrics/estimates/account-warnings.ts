@@ -28,6 +28,7 @@ const WARNING_CODES = {
   "responder-wait": "unsampled-redundancy-loss",
   remainder: "unsampled-redundancy-loss",
   "unlucky-placement": "unsampled-placement",
+  "worst-placement": "unsampled-placement",
   "unforced-failure": "unforced-failure",
   "lasting-effect": "lasting-effect",
   "rare-rollout": "unsampled-rollout",
@@ -92,7 +93,7 @@ function warningAbout(alike: readonly ServiceEntry[]): Warning | undefined {
       return toWarning({ code, parts, figures });
     }
     case "unsampled-placement":
-      return toWarning({ code, parts, figures: { needed } });
+      return toWarning({ code, parts, figures: { needed, ...worst.entry.remedy } });
     case "unforced-failure":
     case "unsampled-rollout":
     case "unsampled-overlaps": {

@@ -2,6 +2,7 @@
 
 import { pickSloFields, type ServiceObjectives } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
+import { asExact, hasQualifier } from "../../statistics/qualifiers.ts";
 import { countNonZero } from "../../statistics/sizing-sample.ts";
 import { NO_PARAMETER_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { ModelSummary, RunAccumulator, ServiceRecords } from "../accumulators/run-accumulator.ts";
@@ -103,11 +104,11 @@ export function estimateService(
     causes,
     ...extras,
   };
-  const metrics = estimateCatalogMetrics(SERVICE_METRICS, source);
+  const isExact = hasQualifier(unavailability, "exact");
+  const finish = (value: Interval): Interval => normalizeInterval(isExact ? asExact(value) : value);
+  const metrics = estimateCatalogMetrics(SERVICE_METRICS, source, finish);
   const each = collectMetricFamilyValues(SERVICE_METRIC_FAMILIES, (family) =>
-    SERVICE_METRIC_FAMILIES[family]
-      .estimate(source)
-      .map(({ of, value }) => ({ of, value: normalizeInterval(value) })),
+    SERVICE_METRIC_FAMILIES[family].estimate(source).map(({ of, value }) => ({ of, value: finish(value) })),
   );
   return {
     name: service.name,

@@ -91,6 +91,7 @@ const ACCOUNT_ROW = z.object({
   cause: z.string().optional(),
   group: z.string().optional(),
   failures_at_once: z.number().optional(),
+  prevented_by: z.string().optional(),
   samples: z.number(),
   cautious_per_year_s: z.number(),
   added_per_year_s: z.number(),

@@ -1,5 +1,10 @@
 /** Defines the state in which each replication begins. */
 
+import { DAY } from "../hours.ts";
+
+/** The oldest placement that a scenario can ask for, in seconds. */
+export const PLACEMENT_AGE_MAX = 100 * 365 * DAY;
+
 /**
  * A "settled" replication describes a typical year of a site that has run for a long time. A "new" one
  * describes the first year: all components are new and healthy at time 0.
@@ -11,8 +16,8 @@ export interface ReplicationStart {
   readonly state: InitialState;
   /** The length of the default warm-up, which ends at time 0, in seconds. */
   readonly warmUp: number;
-  /** Set if placements that drift are to be settled, and nothing has yet decided whether they do. */
-  readonly mayDrift?: true;
+  /** The age that placements are to have at time 0, in seconds, until `settling` has been decided. */
+  readonly placementAge?: number;
   /** The time for which placements age before the default warm-up, in seconds. */
   readonly settling?: number;
   /** Set if the longest default warm-up is too short for something. */
@@ -57,6 +62,6 @@ export function withSettling<Model extends { readonly start: ReplicationStart }>
   model: Model,
   settling: number,
 ): Model {
-  const { mayDrift: _mayDrift, ...start } = model.start;
+  const { placementAge: _placementAge, ...start } = model.start;
   return { ...model, start: { ...start, settling } };
 }

@@ -1,5 +1,6 @@
 /** Determines the initial number of replications of a run, or of a design of a study. */
 
+import { isDeterministicDrill } from "../../engine/deterministic-drills.ts";
 import {
   type LastingEffect,
   lastingEffectsMissedByBranches,
@@ -76,6 +77,15 @@ export async function initialRunSize(
     },
   );
   return runSize && withAtLeast(runSize, leastReplications);
+}
+
+/** Returns the size of a run of `designs`. By default, it is one replication if nothing in them is random. */
+export function sizeUnlessExact(
+  designs: readonly { readonly model: Model }[],
+  size: number | PrecisionGoal,
+): number | PrecisionGoal {
+  const isDefault = typeof size !== "number" && isDefaultPrecisionGoal(size);
+  return isDefault && designs.every(({ model }) => isDeterministicDrill(model)) ? 1 : size;
 }
 
 function forNamedServices(

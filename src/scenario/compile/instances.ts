@@ -186,6 +186,8 @@ function makeGroup(
     ...place,
     ...timeoutOf(scope, spec),
     disk,
+    // An import mixes assumed sizes into the mean of a group.
+    ...(spec.isDiskStated && !compilation.scenario.gaps?.["missing-disk-sizes"] && { isDiskKnown: true }),
     ...(isInHost && cluster.policies.placement.claimsLocalDisk && { localDisk: disk }),
     migratable:
       (!isInHost || (cluster.policies.migration.diskBandwidth ?? 0) > 0) && spec.migration !== "none",

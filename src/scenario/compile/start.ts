@@ -16,5 +16,9 @@ export function withStart({ scenario }: ResolvedScenario, model: Model): Model {
   if (scenario.warmUp !== undefined) return { ...model, start: { state: "settled", warmUp: 0 } };
   const hasPlacement = model.instances.length > 0 && model.hosts.length > 1;
   const start = { state: "settled", ...defaultWarmUpOf(model) } as const;
-  return { ...model, start: hasPlacement ? { ...start, mayDrift: true } : start };
+  const { placementAge } = scenario;
+  return {
+    ...model,
+    start: hasPlacement && placementAge > start.warmUp ? { ...start, placementAge } : start,
+  };
 }

@@ -8,6 +8,7 @@ import { isMap } from "../paths.ts";
 import { choiceTypeFor } from "./choices.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { groupDemandType } from "./demand.ts";
+import { diskBytesOf, diskSetting, type WithDiskBytes } from "./disks.ts";
 import { failureModesTypeFor } from "./failures.ts";
 import { map } from "./maps.ts";
 import { activeMemoryType } from "./overload.ts";
@@ -144,11 +145,7 @@ const settingsOn = (platform: Platform) =>
     ),
     start: setting(durationDistribution, "startup time from power-on until ready"),
     failures: setting(failureModesTypeFor("instance"), "failure modes of the guest OS or application"),
-    disk: setting(
-      byteSizeType,
-      "volume size",
-      sourced(`${ASSUMED_DISK_BYTES / 1e9}GB`, "system disk of a Kubernetes node"),
-    ),
+    disk: diskSetting(ASSUMED_DISK_BYTES, "the system disk of a Kubernetes node"),
     dirtyRate: setting(
       bandwidth,
       "rate at which the guest writes to distinct pages during live migration",
@@ -228,7 +225,7 @@ export const placementRuleType: typeof ruleKeys = {
   },
 };
 
-export type InstanceGroupSpec = SchemaValueOf<ReturnType<typeof settingsOn>>;
+export type InstanceGroupSpec = WithDiskBytes<SchemaValueOf<ReturnType<typeof settingsOn>>>;
 
 /**
  * Returns the recovery options that an instance group can select: `none` and `people` (manual recovery). The
@@ -250,12 +247,10 @@ export function instanceGroupTypeFor(platform: Platform): SchemaType<InstanceGro
   const settings = settingsOn(platform);
   return {
     ...settings,
-    read: (node) =>
-      settings.read(
-        node.withDefaults(
-          mergeDefaults(platform.instances, (node.defaults as DefaultTree) ?? {}),
-          "platform default",
-        ),
-      ),
+    read: (node) => {
+      const defaults = mergeDefaults(platform.instances, (node.defaults as DefaultTree) ?? {});
+      const spec = settings.read(node.withDefaults(defaults, "platform default"));
+      return { ...spec, ...diskBytesOf(spec.disk, ASSUMED_DISK_BYTES) };
+    },
   };
 }

@@ -1,8 +1,8 @@
 /** The top-level schema of a scenario, from which every key, description and default can be reached. */
 
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
-import { sourced } from "../../catalog/sourced-default.ts";
-import { INITIAL_STATES } from "../../model/start/start.ts";
+import { assumed, sourced } from "../../catalog/sourced-default.ts";
+import { INITIAL_STATES, PLACEMENT_AGE_MAX } from "../../model/start/start.ts";
 import { YEAR } from "../../text/units.ts";
 import { recurringChangeType } from "./changes.ts";
 import { clusterJsonSchema, clusterType } from "./clusters.ts";
@@ -80,6 +80,11 @@ export const scenarioSchemaType = map({
   warmUp: optional(
     quantity("duration", { isChosen: true }),
     "period from time 0 that is excluded from the results; it replaces the default warm-up, which ends at time 0",
+  ),
+  placementAge: setting(
+    quantity("duration", { most: PLACEMENT_AGE_MAX, usualUnit: "y", isChosen: true }),
+    "time for which failures, changes and rebalancing have moved the instances before time 0; a new site and an explicit `warmUp` have none",
+    assumed("5y", "the middle of ten years between redeployments, in which nobody restores the placement"),
   ),
   only: optional(
     word("script", "infrastructure"),

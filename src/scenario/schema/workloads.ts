@@ -5,6 +5,7 @@ import { assumed, type DefaultTree, mergeDefaults, sourced } from "../../catalog
 import { SOFTWARE_KINDS } from "../../catalog/stateful-software.ts";
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
+import { diskBytesOf, diskSetting } from "./disks.ts";
 import { failureModesTypeFor } from "./failures.ts";
 import { INSTANCE_PRIORITIES, type InstanceGroupSpec } from "./instances.ts";
 import { map, mapOfNamedEntries } from "./maps.ts";
@@ -160,6 +161,8 @@ const budget: typeof budgetMap = {
   },
 };
 
+const ASSUMED_VOLUME_BYTES = 10e9;
+
 const settingsOn = ({ storage }: Platform) =>
   map({
     kind: setting(
@@ -235,7 +238,7 @@ const settingsOn = ({ storage }: Platform) =>
       storageTypeFor(storage),
       "gives each replica a volume; overrides the cluster's `storage`, but `shared` means the cluster's array if it has one",
     ),
-    disk: setting(byteSizeType, "volume size", assumed("10GB", "a small persistent volume")),
+    disk: diskSetting(ASSUMED_VOLUME_BYTES, "a small persistent volume"),
     accessMode: setting(
       word("ReadWriteOnce", "ReadWriteMany"),
       "`ReadWriteOnce` volumes must be detached from one node before another can attach them",
@@ -318,7 +321,8 @@ export function workloadType(platform: Platform): SchemaType<AnyInstanceGroupSpe
       if (node.hasNoErrors) checkKeys(node, workload);
       const { count, cpu, memory, per, start, failures, storage, disk } = workload;
       return {
-        ...{ count, cpu, memory, in: workload.in, per, start, failures, storage, disk, workload },
+        ...{ count, cpu, memory, in: workload.in, per, start, failures, storage, workload },
+        ...diskBytesOf(disk, ASSUMED_VOLUME_BYTES),
         ...{ reserved: undefined, apart: undefined, spread: undefined, recovery: undefined, pool: undefined },
         runStrategy: undefined,
         shares: undefined,

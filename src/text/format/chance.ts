@@ -35,6 +35,7 @@ function formatRare(value: Estimate, scale: UnitScale, least: number): Formatted
     return x > 0 && x < least ? `${number.toExponential(1)}${unit}` : formatRoughValue(x, scale);
   };
   const hasBounds = Number.isFinite(lower) && Number.isFinite(upper);
+  if (estimate === 0 && upper === 0) return { estimate: "none", interval: "" };
   if (estimate === 0) return { estimate: "none seen", interval: hasBounds ? `below ${text(upper)}` : "" };
   if (estimate >= least) return formatRoughInterval(value, scale);
   const isWide = hasBounds && text(lower) !== text(upper);

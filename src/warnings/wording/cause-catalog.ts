@@ -39,11 +39,10 @@ const STOP_SHARE_MIN = 0.05;
 
 function stripingText({ layout, stop_hosts, data_share = 1, stop_share = 0 }: AssumedPauseFigures): string {
   if (layout !== "striped") return "";
-  if (stop_share < STOP_SHARE_MIN)
-    return " Each lost host pauses every volume, which is cautious for large clusters.";
+  if (stop_share < STOP_SHARE_MIN) return " Each lost host pauses every volume.";
   return (
-    ` Up to ${formatWholePercent(stop_share)} comes from stopping every volume while ${stop_hosts} hosts are lost. ` +
-    `That is cautious, because they share only ${formatRoughValue(data_share, PERCENT_SCALE)} of the data.`
+    ` Up to ${formatWholePercent(stop_share)} comes from stopping every volume of unknown size while ${stop_hosts} hosts are lost. ` +
+    `They share only ${formatRoughValue(data_share, PERCENT_SCALE)} of the data, so state each "disk".`
   );
 }
 

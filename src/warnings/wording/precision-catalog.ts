@@ -87,11 +87,12 @@ export const PRECISION_WARNINGS = {
       `use --replications ${BigInt(needed)}.`,
   },
   "unsampled-placement": {
-    description: "The run is too short for a rare initial placement that adds a single point of failure.",
-    message: (services: readonly string[], { needed }: { readonly needed: number }): string =>
-      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: A rare placement puts redundant members in one ` +
-      "failure domain. This run may have missed it, so the interval is widened. Add an apart rule, or use " +
-      `--replications ${BigInt(needed)} or more.`,
+    description: "The run is too short for a rare placement that adds a single point of failure.",
+    message: (services: readonly string[], { needed, rule, instances }: PlacementFigures): string =>
+      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: A rare placement makes redundant members share one ` +
+      "failure domain. This run may have missed it, so the interval is widened. " +
+      (rule === undefined ? "Add an apart rule" : `To prevent it, give ${instances} the rule "${rule}"`) +
+      `, or use --replications ${BigInt(needed)} or more.`,
   },
   "unsampled-redundancy-loss": {
     description:
@@ -104,6 +105,13 @@ export const PRECISION_WARNINGS = {
 };
 
 /** Describes the most harmful sequence of `length` overlapping failures that a run has hardly sampled. */
+export interface PlacementFigures {
+  readonly needed: number;
+  /** The rule that prevents the placement, and the group of instances that needs it. */
+  readonly rule?: string;
+  readonly instances?: string;
+}
+
 export interface RedundancyLossFigures {
   /** The quorum, service, datastore, host or domain that the failures take down. */
   readonly group: string;

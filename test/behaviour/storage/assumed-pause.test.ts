@@ -16,7 +16,7 @@ async function warningsOf(model) {
 test("a pause that is all of the downtime is named with its key", async () => {
   const [{ message, figures }] = await warningsOf(site("ceph: {}", 4, [down("1h", "h-1")]));
   expect(figures).toMatchObject({ share: expect.closeTo(1), setting: "clusters.c.storage.ceph.pause" });
-  expect(message).toContain("cautious for large clusters");
+  expect(message).toContain("Each lost host pauses every volume.");
 });
 
 test.each([
@@ -28,8 +28,10 @@ test.each([
 
 test("a large cluster's stop for two hosts is named with the data that they share", async () => {
   // Three copies on 3 of 40 hosts include two given ones with a chance of (3 × 2) / (40 × 39).
-  const [{ message, figures }] = await warningsOf(site("ceph: {}", 40, [down("1h", "h-1", "h-2")]));
+  const [{ message, figures }] = await warningsOf(
+    site("ceph: {}", 40, [down("1h", "h-1", "h-2")], { disk: "undescribed" }),
+  );
   expect(figures).toMatchObject({ stop_hosts: 2, data_share: expect.closeTo(6 / 1560, 4) });
   expect(figures.stop_share).toBeGreaterThan(0.9);
-  expect(message).toContain("they share only 0.38 % of the data");
+  expect(message).toContain("They share only 0.38 % of the data");
 });

@@ -77,7 +77,7 @@ describe("monitors on VMs", () => {
   ])("survive %s: %s", (lost, isUp) => expect(survives(text, lost)).toBe(isUp));
 
   test("are found by importance sampling", async () => {
-    const { metric } = await runModel(`
+    const text = `
 clusters:
   c:
     platform: proxmox
@@ -88,11 +88,16 @@ clusters:
     instances:
       app: {in: store, failures: none, diskTimeout: never}
       mon: {count: 3, storage: local, in: m, failures: {from: none, bug: {mtbf: 99990h, mttr: 10h}}}
-services: {app: {needs: app}}`);
+services: {app: {needs: app}}`;
     // Two of three are down for 3q² of the time.
     const exact = 365 * 24 * HOUR * 3e-8;
-    const { lower, upper } = metric("downtime_per_year");
-    expect([lower > exact / 3, lower < exact, upper > exact]).toEqual([true, true, true]);
+    let covered = 0;
+    for (const seed of ["1", "2", "3"]) {
+      const { lower, upper } = (await runModel(text, { seed })).metric("downtime_per_year");
+      expect([lower > 0.9 * exact, upper < 1.1 * exact]).toEqual([true, true]);
+      if (lower < exact && exact < upper) covered++;
+    }
+    expect(covered).toBeGreaterThanOrEqual(2);
   });
 });
 

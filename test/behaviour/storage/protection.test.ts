@@ -97,7 +97,7 @@ test.each([
   [4, 4],
 ])("%i destroyed hosts of 200 lose data as often as %i triples share a group", (count, triples) => {
   const hosts = ["h-1", "h-2", "h-3", "h-4"].slice(0, count);
-  const result = simulate(site("ceph: {}", 200, [destroyed("1h", ...hosts)]), 400);
+  const result = simulate(site("ceph: {}", 200, [destroyed("1h", ...hosts)], { disk: "undescribed" }), 400);
   const exact = 1 - Math.exp((-triples * ((200 * 2500) / 3)) / ((200 * 199 * 198) / 6));
   expect(Math.abs(mean([...result.activity.volumes_lost]) - exact)).toBeLessThan(4 * Math.sqrt(exact / 400));
   const stalls = totals(result, "downtime_s").filter((_, i) => result.activity.volumes_lost[i] === 0);

@@ -46,30 +46,32 @@ changes: {patch: {to: prod, every: 30d, takes: 20min}}
 `;
 
 test.each([
-  ["a soft spread that nothing restores", racks(), 10],
-  ["the same with rarer failures", racks({ mtbf: "12y" }), 24],
-  ["the same with very rare failures", racks({ mtbf: "50y" }), 40],
+  ["a soft spread that nothing restores", racks(), 5],
+  ["the same with rarer failures", racks({ mtbf: "12y" }), 5],
+  ["the same with very rare failures", racks({ mtbf: "50y" }), 5],
   [
     "five members that come to need only two racks to fail",
     racks({ count: 5, etcd: "count: 5, spread: rack" }),
-    10,
+    5,
   ],
-  ["a pair without a rule", pair(), 10],
-  ["a pair without a rule on 60 hosts", pair({ hosts: 60 }), 10],
-  ["a pair whose repair time is uncertain", pair({ crash: "mtbf: 5y, mttr: {unknown: 1h..9h}" }), 10],
-  ["members that each patch cycle gathers", PATCHED, 2],
+  ["a pair without a rule", pair(), 5],
+  ["a pair without a rule on 60 hosts", pair({ hosts: 60 }), 5],
+  ["a pair whose repair time is uncertain", pair({ crash: "mtbf: 5y, mttr: {unknown: 1h..9h}" }), 5],
+  ["members that each patch cycle gathers", PATCHED, 5],
   [
     "a short horizon with very frequent crashes",
-    `${pair({ crash: "mtbf: 4h, repair: 5min" })}horizon: 36.5d`,
+    `${pair({ crash: "mtbf: 4.38h, repair: 5min" })}horizon: 36.5d`,
     1,
   ],
+  ["a stated age", `${racks()}placementAge: 2y`, 2],
+  ["an age of zero", `${racks()}placementAge: 0d`, 0],
   ["a pinned spread", racks({ etcd: "count: 3, spread: {over: rack, pinned: true}" }), 0],
   ["a pair with a rule", pair({ web: "apart: host" }), 0],
   ["a pair that begins on one host", pair({ web: "in: esx-01" }), 0],
   ["an explicit warm-up", `${racks()}warmUp: 30d`, 0],
   ["a new site", `${racks()}initialState: new`, 0],
 ])("%s settles for the right time", (_, text, years) => {
-  expect(settlingOf(modelFor(text, {})) / YEAR).toBe(years);
+  expect(settlingOf(modelFor(text, {})) / YEAR).toBeCloseTo(years, 1);
 });
 
 const busy = (more = "") => `
@@ -88,13 +90,14 @@ services: {shop: {needs: 1 of web}${more}}
 
 test("a pair that DRS keeps moving settles within weeks, unless another pair drifts only by failures", () => {
   expect(settlingOf(modelFor(busy(), {})) / 86_400).toBe(28);
-  expect(settlingOf(modelFor(busy(", archive: {needs: 1 of idle}"), {})) / YEAR).toBe(10);
+  expect(settlingOf(modelFor(busy(", archive: {needs: 1 of idle}"), {})) / YEAR).toBeCloseTo(5, 1);
 });
 
 test("every sample of the uncertain parameters settles as its medians do", () => {
   const model = withSettledPlacements(modelFor(pair({ crash: "mtbf: 5y, mttr: {unknown: 1h..9h}" }), {}));
+  expect(settlingOf(model) / YEAR).toBeCloseTo(5, 1);
   for (const replication of [0, 7]) {
     const { start } = sampledModel(model, "1", replication);
-    expect([start.settling, start.mayDrift]).toEqual([10 * YEAR, undefined]);
+    expect([start.settling, start.placementAge]).toEqual([model.start.settling, undefined]);
   }
 });

@@ -45,7 +45,7 @@ export class InitialPlacementSampler {
     const empty = context.model.instances.length > 0 ? arrays.snapshot() : undefined;
     const penalty = placeAllInstances(context, placers);
     this.listed = { penalty, arrays: arrays.snapshot() };
-    this.empty = penalty === 0 && isFixed(context.model) ? undefined : empty;
+    this.empty = penalty === 0 && isPlacementFixed(context.model) ? undefined : empty;
   }
 
   /**
@@ -108,7 +108,7 @@ export class InitialPlacementSampler {
 }
 
 /** Returns whether the scenario names the host of every instance, and leaves no failover host to choose. */
-function isFixed({ instances, clusters }: Model): boolean {
+export function isPlacementFixed({ instances, clusters }: Model): boolean {
   return (
     instances.every(({ beginsOn }) => beginsOn?.length === 1) &&
     clusters.every(({ admission }) => admission.policy !== "dedicated")

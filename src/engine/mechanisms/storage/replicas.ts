@@ -104,9 +104,8 @@ export class StorageReplicaTracker {
   private readonly cluster: ClusterState;
   private readonly emptiest: EmptiestHostIndex;
   private readonly placeReplicas: ReturnType<typeof replicaPlacerOf>;
-  private readonly isMissing: ReplicaFilter = (replica) => !this.serves(replica);
-  private readonly takesNoWrites: ReplicaFilter = (replica) =>
-    !this.serves(replica) && !this.peered.has(replica);
+  readonly isMissing: ReplicaFilter = (replica) => !this.serves(replica);
+  readonly takesNoWrites: ReplicaFilter = (replica) => !this.serves(replica) && !this.peered.has(replica);
   private readonly isBehind: ReplicaFilter = (replica) =>
     this.state[replica] !== REPLICA_CURRENT && !this.isDurable(replica);
   private readonly isAwaited: ReplicaFilter = (replica) => this.isMissing(replica) && !this.isBehind(replica);

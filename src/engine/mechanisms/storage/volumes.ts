@@ -19,6 +19,7 @@ import { VolumeLossSampler } from "./data-loss.ts";
 import { StorageDrainGate } from "./drain-gate.ts";
 import { ExternalVolumes } from "./external-volumes.ts";
 import { StorageGrayFailures } from "./gray-hosts.ts";
+import { PartialStalls } from "./partial-stalls.ts";
 import { RebuildDelays } from "./rebuild-delays.ts";
 import { StorageReplicaRebuilds } from "./rebuilds.ts";
 import {
@@ -37,6 +38,7 @@ export class Volumes implements Mechanism {
   readonly grayHosts: StorageGrayFailures;
   readonly salvages: VolumeSalvageTracker;
   readonly drainGate: StorageDrainGate;
+  readonly stalls: PartialStalls;
   /** See `VolumeHolderLookup`. */
   holdersChanged = (): void => {};
   private readonly restores: BackupRestores;
@@ -45,7 +47,7 @@ export class Volumes implements Mechanism {
 
   /**
    * For each volume or striped datastore, 1 while its I/O is briefly paused after the loss of a replica,
-   * although enough replicas remain.
+   * although enough replicas remain for some or all of its volumes.
    */
   private readonly isPaused: Uint8Array;
   private readonly context: MechanismContext;
@@ -105,6 +107,7 @@ export class Volumes implements Mechanism {
       peered: (set) => this.reevaluate(set),
     });
     this.losses = new VolumeLossSampler(context, this.replicas);
+    this.stalls = new PartialStalls(context, this.replicas);
     this.resumeTimer = timers.block(sets.count, (set) => this.resume(set));
     this.restores = new BackupRestores(context, sets, this, (set) => this.replicasChanged(set));
     this.drainGate = new StorageDrainGate(context, sets, this.replicas);
@@ -243,7 +246,7 @@ export class Volumes implements Mechanism {
     // Losing a replica briefly pauses I/O. This applies even to a stale replica, because it receives writes
     // while it resynchronizes. If the data is unavailable, I/O has already stopped, and resumes when the data
     // is available again.
-    if (this.isUp[set] === 1 || this.needsBothSides(set)) this.pause(set, replica);
+    if (this.hasIo(set) || this.needsBothSides(set)) this.pause(set, replica);
   }
 
   /**
@@ -355,10 +358,15 @@ export class Volumes implements Mechanism {
       this.grayHosts.hasLeftGracefully(this.replicas.hostOf[replica]);
     const pause = isSeamless ? 0 : this.drawPause(set);
     this.resumesAt[set] = Math.max(this.resumesAt[set], queue.now + pause);
-    if (this.isUp[set] === 0) return;
+    if (!this.hasIo(set)) return;
     if (this.resumesAt[set] > queue.now) this.isPaused[set] = 1;
     queue.schedule(this.resumeTimer + set, this.resumesAt[set]);
     this.reportChanges(set);
+  }
+
+  /** Returns whether any volume of `set` has I/O, apart from a pause. */
+  private hasIo(set: number): boolean {
+    return this.isUp[set] === 1 || this.stalls.isPartial(set);
   }
 
   private drawPause(set: number): number {
@@ -392,7 +400,7 @@ export class Volumes implements Mechanism {
    */
   private resume(set: number): void {
     this.isPaused[set] = 0;
-    if (!this.sets.store[set].replication) this.catchUp.writesContinue(set);
+    if (this.isUp[set] === 1 && !this.sets.store[set].replication) this.catchUp.writesContinue(set);
     this.reportChanges(set);
   }
 
@@ -411,6 +419,7 @@ export class Volumes implements Mechanism {
     else if (!this.replicas.hasSource(set)) this.salvages.allReplicasMissing(set);
     if (this.grayHosts.isHeld[set] === 1) this.grayHosts.updateHold(set);
     const isUp = hasEnough && this.salvages.isAwaited[set] === 0;
+    this.stalls.update(set, !hasEnough && this.salvages.isAwaited[set] === 0);
     if (isUp !== (this.isUp[set] === 1)) this.setAvailable(set, isUp);
     this.catchUp.consider(set);
     this.rebuilds.consider(set);
@@ -425,6 +434,11 @@ export class Volumes implements Mechanism {
     const { queue } = this.context.engine;
     this.context.events.volumeCausesChanging(this.sets.store[set].cluster);
     this.isUp[set] = isUp ? 1 : 0;
+    if (this.stalls.isPartial(set)) {
+      // The volumes that do not stall still wait for the end of a pause.
+      this.reportDown(set);
+      return;
+    }
     // The loss of a side first blocks stretch mode, which then still has to detect the failed hosts.
     this.resumesAt[set] = Math.max(queue.now, this.needsBothSides(set) ? this.resumesAt[set] : -Infinity);
     this.isPaused[set] = isUp && this.resumesAt[set] > queue.now ? 1 : 0;
@@ -443,6 +457,7 @@ export class Volumes implements Mechanism {
     const { firstReplica, instances, store } = this.sets;
     events.volumeCausesChanging(store[set].cluster);
     this.restores.lost.set(set, true);
+    this.stalls.update(set, false);
     this.rebuilds.clear(set);
     this.salvages.cancel(set);
     for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++) {
@@ -483,6 +498,8 @@ export class Volumes implements Mechanism {
    */
   serves(set: number, instance: number): boolean {
     if (this.isUp[set] === 1) return this.isWriting(set) && this.grayHosts.isHeld[set] === 0;
+    if (this.stalls.spares(set, instance))
+      return this.isPaused[set] === 0 && this.grayHosts.isHeld[set] === 0;
     const { phase, hostOf, hostPhase } = this.context.state;
     const host = hostOf[instance];
     return (
@@ -499,16 +516,18 @@ export class Volumes implements Mechanism {
   private reportChanges(set: number): void {
     const { state, events } = this.context;
     const { start, items } = this.sets.instances;
-    // Skip the loop if `volumeDown` is already correct for every instance. Instances that share storage gain
-    // or lose I/O together, so checking the first and the last is enough. Both checks are needed because a
-    // listener can call `reportChanges` again while the loop is partway through.
-    if (this.isReported(set, items[start[set]]) && this.isReported(set, items[start[set + 1] - 1])) return;
+    // Skip the loop if `volumeDown` is already correct for every instance. Except in a partial stall, they
+    // gain or lose I/O together, so checking the first and the last is enough. Both checks are needed because
+    // a listener can call `reportChanges` again while the loop is partway through.
+    const [first, last] = [items[start[set]], items[start[set + 1] - 1]];
+    if (!this.stalls.mayDiffer(set) && this.isReported(set, first) && this.isReported(set, last)) return;
     for (let i = start[set]; i < start[set + 1]; i++) {
       if (this.isReported(set, items[i])) continue;
       state.conditionJournal.changing(items[i]);
       state.volumeDown[items[i]] ^= 1;
       events.volumeChanged(items[i]);
     }
+    this.stalls.reported(set);
   }
 
   private isReported(set: number, instance: number): boolean {

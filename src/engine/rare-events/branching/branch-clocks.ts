@@ -83,6 +83,8 @@ export interface BranchStart {
 }
 
 export class BranchScheduler extends Listener {
+  /** The number of times that any clock has expired. A rollback does not change it. */
+  expiries = 0;
   readonly episodes: EpisodeEndDetector;
   readonly tally: CellTally;
   /** Whether all sectors of the current branch have recovered, so that the branch ends. */
@@ -388,6 +390,7 @@ export class BranchScheduler extends Listener {
   }
 
   private onTimer(clock: number): void {
+    this.expiries++;
     if (this.state[clock] === STOPPED) return;
     this.settle(clock);
     const stream = this.nextStream[clock];

@@ -157,6 +157,7 @@ export class BranchingSimulation {
     this.replication = replication;
     this.branches = 0;
     this.events = 0;
+    this.nominalEvents = 0;
     this.budget = new EventBudget(-this.model.start.warmUp, this.model.horizon);
     this.squares[0] = new Float64Array(this.statistics.totals.length);
     this.draws.begin(this.plan.probe);
@@ -293,10 +294,15 @@ export class BranchingSimulation {
     let events = 0;
     while (this.wantedPath === undefined) {
       if (this.budget.isSpent(this.cost, this.nominalEvents)) this.clocks.stopBranching();
+      const { expiries } = this.clocks;
       const more = this.simulation.advance(until);
       events += more;
       this.events += more;
-      if (depth === 0) this.nominalEvents = events;
+      if (depth === 0) {
+        // The clocks belong to the branches, which would otherwise raise their own budget.
+        events -= this.clocks.expiries - expiries;
+        this.nominalEvents = events;
+      }
       const due = this.clocks.takeDue();
       if (due.length === 0) break;
       for (const start of due) this.branchOff(depth, start);

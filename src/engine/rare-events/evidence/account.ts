@@ -9,6 +9,7 @@ import type { BranchPlan } from "../branching/branch-plan.ts";
 import { stepsUnderPlan } from "./background-steps.ts";
 import { type FailureSequence, failureSequencesOf } from "./failure-sequences.ts";
 import { type LastingEffect, lastingEffectsMissedByBranches, samplesOfEffect } from "./lasting-effects.ts";
+import type { PlacementRemedy } from "./placement-remedy.ts";
 import { rareRolloutsOf } from "./rare-rollouts.ts";
 import { plannedSamplesOf } from "./sequence-coverage.ts";
 import type { SequenceStep } from "./sequence-steps.ts";
@@ -22,6 +23,7 @@ const ENTRY_KINDS = [
   "responder-wait",
   "remainder",
   "unlucky-placement",
+  "worst-placement",
   "unforced-failure",
   "lasting-effect",
   "rare-rollout",
@@ -32,6 +34,9 @@ const ENTRY_KINDS = [
 ] as const;
 
 export type EntryKind = (typeof ENTRY_KINDS)[number];
+
+/** An outage shows the harm of an entry if it lasts about this share of the entry's length, or more. */
+export const SHOWN_LENGTH_SHARE = 1 / 4;
 
 /** A class of events that can harm one service, with a cautious estimate of that harm. */
 export interface AccountEntry extends Pick<LastingEffect, "failures" | "seconds" | "outages"> {
@@ -55,6 +60,12 @@ export interface AccountEntry extends Pick<LastingEffect, "failures" | "seconds"
    * if the pilot has simulated the harm, so that any sample shows it.
    */
   readonly shownBy?: readonly number[];
+  /**
+   * If set, the harm shows in whole replications and not in outages: in those whose downtime from the root
+   * cause exceeds this many seconds.
+   */
+  readonly shownAbove?: number;
+  readonly remedy?: PlacementRemedy;
 }
 
 /** Returns the entries of each service for a run that follows `plan`, or else for a plain run. */
@@ -137,10 +148,15 @@ function entryOfSequence(model: Model, sequence: FailureSequence, plan?: BranchP
     group,
     length,
   } as const;
-  if (sequence.failuresPerPlacement !== undefined) {
-    // Importance sampling forces the failure in every such placement. Their chance can be twice too high.
-    const placements = failures / sequence.failuresPerPlacement / 2;
-    return { ...harm, plannedSamples: plan ? placements : Math.min(placements, failures / 2) };
+  const { failuresPerPlacement, sources, remedy } = sequence;
+  if (failuresPerPlacement !== undefined) {
+    // Importance sampling forces the failure in every such placement. A plain run must also meet it.
+    const samples = plan ? failures / failuresPerPlacement : failures / Math.max(1, failuresPerPlacement);
+    // The chance of an initial placement can be twice too high.
+    if (sources === undefined) return { ...harm, plannedSamples: samples / 2 };
+    const ofSource = harm.seconds * (plan ? sources.failures : Math.max(1, sources.failures));
+    const shownAbove = (sources.harmful + SHOWN_LENGTH_SHARE) * ofSource;
+    return { ...harm, plannedSamples: samples, shownBy, shownAbove, remedy };
   }
   return {
     ...harm,

@@ -49,8 +49,11 @@ export interface PlacedGroups {
   readonly levels: Int32Array;
   /** Returns a component, and the nodes without any one of which it is down. */
   readonly supportOf: (part: number) => number[];
-  /** Returns the timed sources of failure that take a component down on their own. */
-  readonly sourcesTakingDown: (part: number) => number[];
+  /**
+   * Returns the timed sources of failure that take a component down on their own. Those that do so only
+   * through the host of the instance `moved` are left out.
+   */
+  readonly sourcesTakingDown: (part: number, moved?: number) => number[];
 }
 
 /** Returns the redundant groups that a service needs, directly or through other groups. */
@@ -76,9 +79,15 @@ export function placedGroupsOf(model: Model): PlacedGroups {
   for (const service of model.services.keys())
     for (const node of nodesBelow(parts.firstService + service, isNeeded)) servicesOf[node].push(service);
   const timed = groupPositionsByKey(numbering.length, nodeOfSource.subarray(0, sources.firstDiskLoss));
-  const supportOf = (node: number): number[] => [...nodesBelow(node, ({ tolerance }) => tolerance === 0)];
-  const sourcesTakingDown = (node: number): number[] =>
-    supportOf(node).flatMap((each) => [...timed.items.subarray(timed.start[each], timed.start[each + 1])]);
+  const isHostOf = (instance: number, { dependency: { kind }, members }: Requirement): boolean =>
+    (kind === "host" || kind === "host-with-storage" || kind === "node-agent") && members[0] === instance;
+  const supportOf = (node: number, moved = NONE): number[] => [
+    ...nodesBelow(node, (requirement) => requirement.tolerance === 0 && !isHostOf(moved, requirement)),
+  ];
+  const sourcesTakingDown = (node: number, moved?: number): number[] =>
+    supportOf(node, moved).flatMap((each) => [
+      ...timed.items.subarray(timed.start[each], timed.start[each + 1]),
+    ]);
   const innerGroupsOf = (group: Requirement): Requirement[][] =>
     group.members.map((member) =>
       supportOf(tracker.nodeOfMember(group, member))
@@ -173,6 +182,7 @@ function startedTracker(
       return { listeners: [{ partChanged: (part, up) => listener.onPartChanged(part, up) }] };
     },
   });
+  simulation.mechanisms.volumes.stalls.sparesNone = true;
   simulation.begin(SEED, 0);
   tracker.begin();
   return { simulation, tracker };

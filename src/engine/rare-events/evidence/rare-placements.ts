@@ -7,11 +7,11 @@ import { NONE } from "../../../kernel/none.ts";
 import type { PlacementRule } from "../../../model/rules.ts";
 import { binomialChances } from "../../../statistics/hit-chances.ts";
 import { sumBy } from "../../../statistics/sum.ts";
-import { groupByKey } from "../../../text/format/grouped.ts";
 import { settlingOf } from "../../settling/settling.ts";
+import type { HostFailures } from "./host-failures.ts";
 import { chanceOfAtLeast } from "./member-losses.ts";
 import type { PlacedGroup, PlacedGroups } from "./placed-groups.ts";
-import type { TimedSource, TimedSources } from "./timed-sources.ts";
+import type { TimedSource } from "./timed-sources.ts";
 import { COMMON_PLACEMENT_PROBABILITY, searchedPlacementCount } from "./unlucky-placements.ts";
 
 /** The search is relied on for placements of which it expects at least this many. */
@@ -24,18 +24,13 @@ export interface RarePlacements {
   readonly probability: number;
 }
 
-interface SharedFailure extends TimedSource {
-  readonly hosts: readonly number[];
-}
-
 export class RarePlacementFinder {
   private readonly placed: PlacedGroups;
-  private readonly timed: TimedSources;
-  private readonly failuresByCluster = new Map<number, SharedFailure[][]>();
+  private readonly failures: HostFailures;
 
-  constructor(placed: PlacedGroups, timed: TimedSources) {
+  constructor(placed: PlacedGroups, failures: HostFailures) {
     this.placed = placed;
-    this.timed = timed;
+    this.failures = failures;
   }
 
   of({ requirement: { dependency, members, tolerance, isSmall } }: PlacedGroup): RarePlacements[] {
@@ -52,7 +47,7 @@ export class RarePlacementFinder {
     );
     const separating = rules.filter((rule) => instances.every((each) => rule.instances.includes(each)));
     const { length: all } = model.clusters[cluster].hosts;
-    return this.failuresIn(cluster).flatMap((alike) => {
+    return this.failures.of(cluster).flatMap((alike) => {
       const allowed = alike.filter(
         ({ hosts }) => !separating.some((rule) => keepsApart(rule, hosts, tolerance)),
       );
@@ -66,23 +61,6 @@ export class RarePlacementFinder {
           : probability * searchedPlacementCount(model) >= SEARCH_HITS_MIN;
       return probability === 0 || isSampled ? [] : { failure: allowed[0], probability };
     });
-  }
-
-  /** Returns the failures that take down hosts of a cluster, by class. */
-  private failuresIn(cluster: number): SharedFailure[][] {
-    const known = this.failuresByCluster.get(cluster);
-    if (known !== undefined) return known;
-    const { simulation, sourcesTakingDown } = this.placed;
-    const hits = simulation.context.model.clusters[cluster].hosts.flatMap((host) =>
-      sourcesTakingDown(host).map((source) => ({ source, host })),
-    );
-    const failures = groupByKey(hits, ({ source }) => source).flatMap(([source, hit]) => {
-      const failure = this.timed.of(source);
-      return failure === undefined ? [] : { ...failure, hosts: hit.map(({ host }) => host) };
-    });
-    const byClass = groupByKey(failures, ({ sourceClass }) => sourceClass).map(([, alike]) => alike);
-    this.failuresByCluster.set(cluster, byClass);
-    return byClass;
   }
 }
 

@@ -2,12 +2,15 @@
  * Tightens the cautious length of an outage by simulating its failures. The engine then decides whether a
  * restart, a failover or a battery shortens the outage.
  */
+
 import { FIXED, isNever, mean } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { type FailureProcess, isNoticedLate } from "../../../model/failures.ts";
+import type { MechanismContext } from "../../mechanisms/context.ts";
 import { CRITICAL, relevanceOf, rolesOfMembers } from "../branching/relevance/levels.ts";
 import { maskNumbersInName } from "../branching/sources/source-classes.ts";
 import type { PlacedGroup, PlacedGroups } from "./placed-groups.ts";
+import type { Move } from "./worst-placements.ts";
 
 /**
  * - `drills`: the most for one model. Further outages keep their cautious length.
@@ -20,6 +23,8 @@ const DRILL_SIZE = { drills: 40, repeats: 3, allowance: 2, ofMeanRepair: 10 };
 export interface DrilledLoss {
   readonly processes: readonly number[];
   readonly lasts: number;
+  /** The VMs that move before the failures. */
+  readonly moves?: readonly Move[];
 }
 
 export class RestartDrills {
@@ -54,7 +59,7 @@ export class RestartDrills {
     const { processes, lasts } = loss;
     const modes = processes.map((process) => model.processes[process]);
     if (modes.some(({ owner, subject }) => owner === "host" && !state.hasJoined(subject))) return lasts;
-    const key = `${name} ${modes.map(({ cause }) => cause)} ${lasts}`;
+    const key = `${name} ${modes.map(({ cause }) => cause)} ${lasts} ${loss.moves?.length}`;
     const known = this.known.get(key);
     if (known !== undefined || this.known.size === DRILL_SIZE.drills) return known ?? lasts;
     let longest = 0;
@@ -65,7 +70,8 @@ export class RestartDrills {
   }
 
   /** Returns the seconds for which any of the `watched` components is down, or at least `lasts` of them. */
-  private drill(watched: readonly number[], { processes, lasts }: DrilledLoss, repeat: number): number {
+  private drill(watched: readonly number[], loss: DrilledLoss, repeat: number): number {
+    const { processes, lasts, moves = [] } = loss;
     const { simulation, listener } = this.placed;
     const { model, engine, path } = simulation.context;
     const durations = processes.map((process) => drilledDurationOf(model.processes[process], lasts));
@@ -86,6 +92,7 @@ export class RestartDrills {
       // A branch skips demand and rebalancing, and favors long responses.
       path.branch = 0;
       engine.streams.reseedForBranch("restart drill", repeat);
+      simulation.intervene(() => relocate(simulation.context, moves));
       for (const [i, process] of processes.entries())
         simulation.intervene(({ failures }) => failures.failNow(process, durations[i]));
       for (let time = lasts; seconds < lasts && since < end; time *= 2) {
@@ -101,4 +108,14 @@ function drilledDurationOf(process: FailureProcess, lasts: number): number {
   const { repair, crew } = process;
   const isFixed = repair.kind === FIXED && !isNever(repair) && crew === NONE && !isNoticedLate(process);
   return isFixed ? mean(repair) : DRILL_SIZE.ofMeanRepair * lasts;
+}
+
+/** Moves VMs at once, whatever room their targets have. */
+function relocate({ state, events }: MechanismContext, moves: readonly Move[]): void {
+  const sources = moves.map(({ instance }) => state.hostOf[instance]);
+  for (const { instance, host } of moves) {
+    state.reserveTarget(instance, host);
+    state.switchToTarget(instance);
+  }
+  for (const [i, { instance }] of moves.entries()) events.instanceMoved(instance, sources[i], 0);
 }

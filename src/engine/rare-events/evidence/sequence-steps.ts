@@ -1,4 +1,5 @@
 /** Describes sequences of failures, and finds the cell in which importance sampling forces each step. */
+
 import { StateArrays } from "../../../kernel/arrays.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
@@ -7,6 +8,7 @@ import { ActiveFailureCounter } from "../branching/disturbances.ts";
 import { RELEVANCE_LEVELS, REMOTE } from "../branching/relevance/levels.ts";
 import { FREQUENT_FAILURES_PER_REPLICATION } from "../branching/sources/source-classes.ts";
 import { type StrataLayout, strataOf } from "../branching/strata.ts";
+import type { PlacementRemedy } from "./placement-remedy.ts";
 import type { TimedSources } from "./timed-sources.ts";
 
 /** One failure of a `GroupSequence`. */
@@ -37,7 +39,8 @@ export interface GroupSequence {
     | "spare-capacity"
     | "responder-wait"
     | "remainder"
-    | "unlucky-placement";
+    | "unlucky-placement"
+    | "worst-placement";
   /** The name of the first such group (see `PlacedGroup.name`). */
   readonly group: string;
   /** The cause of the first failure. */
@@ -49,8 +52,11 @@ export interface GroupSequence {
   readonly steps: readonly SequenceStep[];
   /** The time for which the sequence keeps its groups broken, in seconds per replication. */
   readonly downtime: number;
-  /** For an unlucky placement, the harmful failures in a replication that has it. */
+  /** For a placement, the harmful failures in a replication that has it. */
   readonly failuresPerPlacement?: number;
+  /** For a worst placement, the failures per replication of one source, and the sources that already harm. */
+  readonly sources?: { readonly failures: number; readonly harmful: number };
+  readonly remedy?: PlacementRemedy;
   /** The class of each step. */
   readonly classes: readonly number[];
 }

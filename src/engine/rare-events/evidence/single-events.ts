@@ -2,14 +2,17 @@
  * Derives the sequences whose harm comes from one event. A run can miss that harm if the victims are random,
  * if it needs a rare placement, or if the event cannot be forced.
  */
+
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { YEAR } from "../../../text/units.ts";
 import { FailedBoots } from "./failed-boots.ts";
+import { HostFailures } from "./host-failures.ts";
 import { enoughToExceed } from "./member-losses.ts";
 import type { OverlapFinder } from "./overlapping-failures.ts";
 import { type PlacedGroup, type PlacedGroups, unplacedGroup } from "./placed-groups.ts";
+import { remedyFor } from "./placement-remedy.ts";
 import { type ChanceOfLoss, RandomVictimEvents } from "./random-victims.ts";
 import { RarePlacementFinder } from "./rare-placements.ts";
 import { type DrilledLoss, RestartDrills } from "./restart-drills.ts";
@@ -20,7 +23,8 @@ import {
   scaledSequence,
   sumOfSequences,
 } from "./sequence-steps.ts";
-import type { TimedSources } from "./timed-sources.ts";
+import type { TimedSource, TimedSources } from "./timed-sources.ts";
+import { WorstPlacementFinder, type WorstPlacements } from "./worst-placements.ts";
 
 /** An event whose cautious downtime is below this many seconds a year keeps it, without a drill. */
 const DRILLED_DOWNTIME_MIN = 0.001;
@@ -33,6 +37,7 @@ export class SingleEventFinder {
   private readonly builder: StepBuilder;
   private readonly randomVictims: RandomVictimEvents;
   private readonly rarePlacements: RarePlacementFinder;
+  private readonly worstPlacements: WorstPlacementFinder;
   private readonly failedBoots: FailedBoots;
   private readonly overlaps: OverlapFinder;
   private readonly supplyLosses = new Map<PlacedGroup, GroupSequence[]>();
@@ -45,7 +50,9 @@ export class SingleEventFinder {
     overlaps: OverlapFinder,
   ) {
     this.overlaps = overlaps;
-    this.rarePlacements = new RarePlacementFinder(placed, timed);
+    const hostFailures = new HostFailures(placed, timed);
+    this.rarePlacements = new RarePlacementFinder(placed, hostFailures);
+    this.worstPlacements = new WorstPlacementFinder(placed, hostFailures);
     this.failedBoots = new FailedBoots(placed);
     this.model = model;
     this.placed = placed;
@@ -72,7 +79,7 @@ export class SingleEventFinder {
     });
     const sequences = [...missable, ...this.unforcedLosses(group)]
       .flatMap((loss) => this.sequenceOf(group, loss).map((each) => this.withLength(each, group, loss)))
-      .concat(this.throughFailedBoots(group), this.throughRarePlacements(group));
+      .concat(this.throughFailedBoots(group), this.throughPlacements(group));
     return groupByKey(
       sequences.filter(({ downtime }) => downtime > 0),
       samplingKeyOf,
@@ -136,33 +143,76 @@ export class SingleEventFinder {
     });
   }
 
-  /** The drill fails one component of the class for each member, which has the effect of a shared one. */
-  private throughRarePlacements(group: PlacedGroup): GroupSequence[] {
+  /** Where instances can move, the entry for the worst placement also covers a rare initial one. */
+  private throughPlacements(group: PlacedGroup): GroupSequence[] {
+    const worst = this.worstPlacements.of(group);
+    const rare = this.rarePlacements
+      .of(group)
+      .filter(({ failure }) => !worst.some((each) => each.failure.sourceClass === failure.sourceClass));
+    return [
+      ...worst.filter(({ isCommon }) => !isCommon).map((each) => this.throughWorstPlacement(group, each)),
+      ...rare.map(({ failure, probability }) =>
+        this.withSharedLength(this.placementSequence(group, failure, probability), group),
+      ),
+    ];
+  }
+
+  private throughWorstPlacement(group: PlacedGroup, worst: WorstPlacements): GroupSequence {
+    const { model } = this;
+    const { failure, moves, expected, most, already, instances } = worst;
+    const failures = failure.rate * (model.horizon - model.warmUp);
+    const sequence: GroupSequence = {
+      ...this.placementSequence(group, failure, expected),
+      kind: "worst-placement",
+      failuresPerPlacement: most * failures,
+      sources: { failures, harmful: already },
+      remedy: remedyFor(model, worst),
+    };
+    // A pod cannot migrate, and a common cause is no single process.
+    const isPod = model.groups[model.instances[instances[0]].group].workload !== undefined;
+    if (isPod || failure.source >= model.processes.length)
+      return this.withSharedLength(sequence, group, isPod);
+    const lasts = this.timed.durationOf(failure.sourceClass);
+    return this.withLength(sequence, group, { processes: [failure.source], lasts, moves });
+  }
+
+  /** Describes the placements in which a mean of `sources` sources like `failure` break `group`. */
+  private placementSequence({ name }: PlacedGroup, failure: TimedSource, sources: number): GroupSequence {
+    const { horizon, warmUp, causes } = this.model;
+    const { sourceClass, rate, cause } = failure;
+    const failuresPerPlacement = rate * (horizon - warmUp);
+    const failures = sources * failuresPerPlacement;
+    return {
+      kind: "unlucky-placement",
+      group: name,
+      cause: causes[cause],
+      shownBy: [cause],
+      length: 1,
+      steps: [{ cell: NONE, failures, exposure: 0, mayBeBackground: false }],
+      classes: [sourceClass],
+      downtime: failures * this.timed.durationOf(sourceClass),
+      failuresPerPlacement,
+    };
+  }
+
+  /**
+   * The drill fails one component of the class for each member, which has the effect of a shared one. With
+   * `sparesPlaces`, it fails only one, and the hosts of further members: two lost racks could stop
+   * Kubernetes.
+   */
+  private withSharedLength(sequence: GroupSequence, group: PlacedGroup, sparesPlaces = false): GroupSequence {
     const { model, timed } = this;
-    const { name, victims, requirement } = group;
-    return this.rarePlacements.of(group).map(({ failure: { sourceClass, rate, cause }, probability }) => {
-      const failuresPerPlacement = rate * (model.horizon - model.warmUp);
-      const failures = probability * failuresPerPlacement;
-      const lasts = timed.durationOf(sourceClass);
-      const sequence: GroupSequence = {
-        kind: "unlucky-placement",
-        group: name,
-        cause: model.causes[cause],
-        shownBy: [cause],
-        length: 1,
-        steps: [{ cell: NONE, failures, exposure: 0, mayBeBackground: false }],
-        classes: [sourceClass],
-        downtime: failures * lasts,
-        failuresPerPlacement,
-      };
-      const alike = [...victims.keys()].filter(
-        (source) => source < model.processes.length && timed.of(source)?.sourceClass === sourceClass,
-      );
-      const processes = enoughToExceed(alike, victims, requirement.tolerance);
-      const breaks =
-        new Set(processes.flatMap((each) => victims.get(each) ?? [])).size > requirement.tolerance;
-      return breaks ? this.withLength(sequence, group, { processes, lasts }) : sequence;
-    });
+    const { victims, requirement } = group;
+    const [sourceClass] = sequence.classes;
+    const sources = [...victims.keys()].filter((source) => source < model.processes.length);
+    const alike = sources.filter((source) => timed.of(source)?.sourceClass === sourceClass);
+    const ofHosts = sparesPlaces ? sources.filter((source) => model.processes[source].owner === "host") : [];
+    const choices = [...alike.slice(0, 1), ...ofHosts, ...alike.slice(1)];
+    const processes = enoughToExceed(choices, victims, requirement.tolerance);
+    const breaks = new Set(processes.flatMap((each) => victims.get(each) ?? [])).size > requirement.tolerance;
+    return breaks
+      ? this.withLength(sequence, group, { processes, lasts: timed.durationOf(sourceClass) })
+      : sequence;
   }
 
   /** Returns all ways to lose a redundant supply of power, such as a generator that does not start. */

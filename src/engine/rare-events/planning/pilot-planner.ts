@@ -281,7 +281,7 @@ export class PilotPlanner {
     if (isFirst) {
       this.roundEvents = pooled.isDeep
         ? full
-        : Math.min(full, Math.max(forecast.eventsWithoutMoves, this.firstEvents()));
+        : Math.min(full, Math.max(forecast.observedEvents, this.firstEvents()));
       if (!pooled.isDeep && !this.hasPrior) this.roundsLeft = rounds.slice(1);
     }
     // The cost of a frequency is unknown until a cell has been reached, so each round goes one failure

@@ -8,7 +8,7 @@ import { hasObjective } from "../../../model/services.ts";
 import { RELATIVE_TOLERANCE } from "../../../statistics/nines.ts";
 import { PARAMETER_SAMPLE_HALF_COUNT } from "../../../statistics/uncertainty/parameter-samples.ts";
 import { recoveryTotalsLength } from "../../observers/recovery-totals.ts";
-import { withSettledPlacements } from "../../settling/settling.ts";
+import { shareAfterSettling, withSettledPlacements } from "../../settling/settling.ts";
 import {
   type BranchPlan,
   relativeEventCost,
@@ -87,10 +87,10 @@ export class BranchPlanForecaster {
   /** The cost of a replication without its branches, in events. */
   readonly nominalEvents: number;
   /**
-   * `nominalEvents` without the moves that balance load. These can outnumber all other events, but need no
-   * further branches.
+   * `nominalEvents` without the aging of the placement and the moves that balance load. These can outnumber
+   * all other events, but need no further branches.
    */
-  readonly eventsWithoutMoves: number;
+  readonly observedEvents: number;
   private readonly model: Model;
   private readonly pilot: PilotStatistics;
   private readonly measured: MeasuredCells;
@@ -120,10 +120,8 @@ export class BranchPlanForecaster {
     this.measured = new MeasuredCells(forcibleFailureClasses(model), pilot);
     this.nominalEvents =
       pilot.nominalEvents / pilot.replications + replicationOverheadInEvents(withSettledPlacements(model));
-    this.eventsWithoutMoves = Math.max(
-      0,
-      this.nominalEvents - (EVENTS_PER_MOVE * pilot.balancingMoves) / pilot.replications,
-    );
+    const ofMoves = (EVENTS_PER_MOVE * pilot.balancingMoves) / pilot.replications;
+    this.observedEvents = shareAfterSettling(model) * Math.max(0, this.nominalEvents - ofMoves);
   }
 
   /** Returns the cost of the branches of one replication, in events. */
@@ -213,7 +211,7 @@ export class BranchPlanForecaster {
 
   private get leastBranchEvents(): number {
     const share = this.isNegligible || this.isCoarse ? RELAXED_BRANCH_COST_SHARE_MIN : 1;
-    return Math.max(BRANCH_EVENTS_MIN, share * this.eventsWithoutMoves);
+    return Math.max(BRANCH_EVENTS_MIN, share * this.observedEvents);
   }
 
   /**
@@ -237,7 +235,8 @@ export class BranchPlanForecaster {
       cheapest = Math.min(cheapest, cost);
       scale = next;
     }
-    return scale;
+    // A run with uncertain parameters has more replications, but needs no more branches in all.
+    return Math.min(scale, Math.max(least, REPLICATIONS_MIN / this.leastReplications));
   }
 
   /**

@@ -47,6 +47,10 @@ export interface AvailabilitySloWithVerdict {
  */
 export const REPLICATIONS_TO_DECIDE_MIN = 20;
 
+function canDecide(interval: Interval): boolean {
+  return interval.observations >= REPLICATIONS_TO_DECIDE_MIN || hasQualifier(interval, "exact");
+}
+
 /** Returns the availability SLO of a service with its verdict, or undefined if it has none. */
 export function availabilitySloWithVerdict(
   { objective, hasUnmodeledCauses }: ServiceObjectives,
@@ -62,7 +66,7 @@ export function availabilitySloWithVerdict(
  * too few observations.
  */
 export function availabilitySloVerdict(availability: Interval, objective: number): SloVerdict {
-  if (availability.observations < REPLICATIONS_TO_DECIDE_MIN) return "undecided";
+  if (!canDecide(availability)) return "undecided";
   if (availability.lower >= objective) return "met";
   return availability.upper < objective ? "missed" : "undecided";
 }
@@ -74,7 +78,7 @@ export function availabilitySloVerdict(availability: Interval, objective: number
  */
 export function scriptedRecoverySloVerdict(complying: Interval, target: number): SloVerdict {
   if (complying.upper < target) return "missed";
-  const isClean = complying.estimate === 1 && complying.observations >= REPLICATIONS_TO_DECIDE_MIN;
+  const isClean = complying.estimate === 1 && canDecide(complying);
   return isClean ? "met" : availabilitySloVerdict(complying, target);
 }
 

@@ -3,7 +3,7 @@
  * Until then, a part of its cautious estimate may be missing from the run's own estimate.
  */
 
-import type { AccountEntry } from "../../../engine/rare-events/evidence/account.ts";
+import { type AccountEntry, SHOWN_LENGTH_SHARE } from "../../../engine/rare-events/evidence/account.ts";
 import { HARMFUL_FAILURES_PER_RUN_MIN } from "../../../engine/rare-events/evidence/lasting-effects.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { unavailabilityInterval } from "../../../statistics/availability.ts";
@@ -31,8 +31,6 @@ export interface WideningEntry extends OpenEntry {
   readonly needed: number;
 }
 
-/** An outage shows the harm of an entry if it lasts about this share of the entry's length, or more. */
-const SHOWN_LENGTH_SHARE = 1 / 4;
 /**
  * An outage from the prescan counts as unseen if it is more than this many times as long as the run's longest
  * outage with the same cause.
@@ -73,9 +71,13 @@ function prescanEntriesOf({ prescanned, lengths }: ServiceAccumulator): AccountE
  * Returns the number of outages that show the harm of `entry`, or Infinity if each of its samples does. One
  * event can take down all pooled copies, so their counts do not add up.
  */
-function timesShown({ kind, shownBy, seconds }: AccountEntry, { copies }: ServiceAccumulator): number {
+function timesShown(entry: AccountEntry, accumulator: ServiceAccumulator): number {
+  const { kind, shownBy, shownAbove, seconds } = entry;
+  const { copies } = accumulator;
   if (kind === "prescan") return 0;
   if (shownBy === undefined) return Infinity;
+  // Copies have placements of their own, so their counts do add up.
+  if (shownAbove !== undefined) return sumBy(copies, ({ harmed }) => harmed.countFor(entry));
   let most = 0;
   for (const { lengths } of copies) {
     most = Math.max(most, lengths.countFrom(shownBy, SHOWN_LENGTH_SHARE * seconds));

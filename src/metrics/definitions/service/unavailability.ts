@@ -3,6 +3,7 @@
 import { serviceImplications } from "../../../model/structure/service-implication.ts";
 import { unavailabilityInterval } from "../../../statistics/availability.ts";
 import type { Interval } from "../../../statistics/interval.ts";
+import { asExact } from "../../../statistics/qualifiers.ts";
 import type { RunAccumulator, ServiceRecords } from "../../accumulators/run-accumulator.ts";
 import { estimateShareOfTime } from "../estimators.ts";
 import {
@@ -27,6 +28,7 @@ export function unavailabilitiesOfRun(
   const intervals = services.map((service) =>
     estimateWidenedTimeShare(service, "downtime", { confidence, uncertainty, ...purpose }),
   );
+  if (model.isExact?.()) return intervals.map(asExact);
   const bounds = intervals.map(({ lower, upper }) => ({ lower, upper }));
   for (const { less, more } of serviceImplications(model.services)) {
     bounds[less].upper = Math.min(bounds[less].upper, intervals[more].upper);

@@ -25,6 +25,8 @@ const DESCRIPTIONS: Readonly<Record<EntryKind, (row: AccountRow) => string>> = {
   remainder: () => "all other overlaps",
   "random-victims": ({ group, cause }) => `loss of ${group} by random victims of ${cause}`,
   "unlucky-placement": () => "unlucky placement",
+  "worst-placement": ({ group, cause, prevented_by: rule }) =>
+    `placement in which one ${cause} breaks ${group}${rule === undefined ? "" : `; prevented by ${rule}`}`,
   "unforced-failure": ({ cause }) => `${cause}, which is not forced`,
   "lasting-effect": () => "lasting effect of a rare failure",
   "rare-rollout": ({ cause }) => `too few rollouts of ${cause}`,
