@@ -36,7 +36,6 @@ interface RunDetails extends Pick<RunManifest, "replications" | "tables" | "timi
   readonly accumulator: RunAccumulator;
   readonly isForced: boolean;
   readonly plainBecause: string | undefined;
-  readonly isUnprobed?: true;
   /** The planned size of the run. Undefined if the run was interrupted before its size was determined. */
   readonly runSize: RunSize | undefined;
 }
@@ -53,7 +52,6 @@ export function runManifest(
   {
     isForced,
     plainBecause,
-    isUnprobed,
     runSize,
     replications,
     statisticalWarnings,
@@ -80,7 +78,6 @@ export function runManifest(
     method: runSize?.goal === undefined ? { kind: "fixed" } : stoppingRuleOf(runSize.goal, runSize, services),
     ...(isForced && { failures: "forced" }),
     ...(plainBecause !== undefined && { plain_because: plainBecause }),
-    ...(isUnprobed && { unprobed: true }),
     ...(model.isMetricsOnly && { metrics_only: true }),
     interrupted,
     objectives: services.flatMap(objectivesOf),

@@ -119,7 +119,8 @@ export function isCaveat(warning: Warning): boolean {
   const { code, figures } = warning;
   return (
     isUnkeptInterval(warning) ||
-    code === "unprobed-design" ||
+    // Only results up to 0.11.0 have this code.
+    String(code) === "unprobed-design" ||
     figures.topic === "unmodeled-cause" ||
     Object.hasOwn(CAVEAT_WARNINGS, code)
   );

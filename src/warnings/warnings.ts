@@ -11,6 +11,7 @@ import {
   withSoftwareFailureModes,
 } from "../scenario/schema/platform-software.ts";
 import { ambiguousNeedWarnings } from "./ambiguous-needs.ts";
+import { blockedRolloutFindings } from "./blocked-rollouts.ts";
 import { caveatFindings } from "./caveats.ts";
 import { distantDiskWarnings } from "./distant-disks.ts";
 import {
@@ -92,6 +93,7 @@ export function structuralFindings(scenario: Scenario, model: Model): Structural
       ...controlPlaneHostWarnings(scenario, model),
       ...shortages,
       ...failoverOverloadWarnings(model, shortages),
+      ...blockedRolloutFindings(model),
     ],
     pods: clustersWithWorkloads(scenario, model).flatMap((pods) => [
       ...replicaColocationRiskWarnings(model, pods),

@@ -86,17 +86,14 @@ test("advise sees that lasting crowding breaks the SLO", async () => {
   expect(JSON.parse(stdout).objectives).toMatchObject([{ verdict: "missed" }]);
 });
 
-test("the results and the report say if a model is too large to be probed", async () => {
+test("a model with many events is probed too, over a part of its horizon", async () => {
   const rare = [..."abcdefghijklmnopqrst"].map((name) => `${name}: {mtbf: 100y, repair: 1h}`);
-  await command(
-    "run s.yaml -o out --replications 2",
-    `clusters:
-  site: {platform: plain, hosts: {h: {count: 2, failures: {blip: {mtbf: 2h, repair: 1s}, ${rare.join(", ")}}}}}
-services: {app: {needs: 1 of h}}`,
-  );
-  expect(json("out/run.json").unprobed).toBe(true);
-  expect(readFileSync(inFolder("out/report.html"), "utf8")).toContain("too large to be probed");
-  const { stdout } = await command("advise s.yaml -o advice", readFileSync(inFolder("s.yaml"), "utf8"));
-  expect(stdout).toContain("The downtime may be higher");
-  expect(json("advice/run.json").diagnostics).toMatchObject([{ code: "unprobed-design" }]);
+  const busy = `{platform: plain, hosts: {h: {count: 2, failures: {blip: {mtbf: 2h, repair: 1s}, ${rare.join(", ")}}}}}`;
+  const text = modelText("role-on-flaky-25y").replace("clusters:\n", `clusters:\n  busy: ${busy}\n`);
+  await command(`run s.yaml -o out ${FLAGS} 2`, text);
+  const { effects } = json("out/branches.json");
+  expect(effects).toMatchObject([{ measure: "downtime" }]);
+  // A role on the flaky host is down for 36.5 minutes a year.
+  expect(effects[0].seconds).toBeGreaterThan(0.8 * 36.5 * 60);
+  expect(effects[0].seconds).toBeLessThan(2 * 36.5 * 60);
 });

@@ -20,8 +20,6 @@ export class SearchInterrupted extends Error {}
 export interface SearchControls {
   readonly signal?: AbortSignal;
   readonly job?: ResumableJob;
-  /** Called if a design is too large to be probed for lasting effects. */
-  readonly onUnprobed?: () => void;
   /** Called after each batch of replications. `stage` says what the search is doing, such as "Screening". */
   readonly onProgress?: (progress: Progress, stage: string) => void;
 }
@@ -35,7 +33,6 @@ export class EvaluationRunner {
   readonly pool: ReplicationPool;
   readonly signal: AbortSignal | undefined;
   readonly job: ResumableJob | undefined;
-  readonly onUnprobed: SearchControls["onUnprobed"];
   #evaluations = 0;
   readonly #onProgress: SearchControls["onProgress"];
   /** Describes what the search has found so far. */
@@ -50,8 +47,7 @@ export class EvaluationRunner {
   #done = 0;
   #start = performance.now();
 
-  constructor(pool: ReplicationPool, { signal, job, onProgress, onUnprobed }: SearchControls) {
-    this.onUnprobed = onUnprobed;
+  constructor(pool: ReplicationPool, { signal, job, onProgress }: SearchControls) {
     this.job = job;
     this.pool = pool;
     this.signal = signal;

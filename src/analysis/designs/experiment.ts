@@ -151,7 +151,6 @@ export class PairedDesignExperiment {
     const options = { ...more, seed, focus, signal, hasFloors: false, isCoarse: ownPilots === "bounds" };
     const own = this.#choices.get(design) ?? (await pilotDesign({ model, threads }, options, job));
     if (own === undefined) throw new SearchInterrupted();
-    if (own.isUnprobed) this.#runner.onUnprobed?.();
     this.#choices.set(design, own);
     const plan = ownPilots === "bounds" ? this.#sharedPlanWithBounds(model, own.plan) : own.plan;
     const choice = { ...own, plan: plan && withOwnFaultsForced(plan, model) };

@@ -14,7 +14,7 @@ import type { ResultsOverwritePolicy } from "../../storage/ownership/result-file
 import { writeScenario } from "../../storage/run-folder.ts";
 import { type CellValue, writeRows } from "../../storage/write-rows.ts";
 import type { TableDefinition } from "../../tables/table.ts";
-import { diagnosticsField, toWarning, type Warning } from "../../warnings/warning.ts";
+import { diagnosticsField, type Warning } from "../../warnings/warning.ts";
 import type { SearchControls } from "./evaluation-runner.ts";
 import type { SEARCH_MANIFEST_FIELDS } from "./figures.ts";
 
@@ -73,16 +73,12 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
   const run = async (job?: ResumableJob): Promise<SearchMetadata & T & { command: Command }> => {
     const start = performance.now();
     const pool = new ReplicationPool(request);
-    const notes: { unprobed?: true } = {};
-    const onUnprobed = (): void => {
-      notes.unprobed = true;
-    };
     const {
       body,
       stored,
       quorums = [],
       warnings = [],
-    } = await search(pool, { job, onUnprobed }).finally(() => pool.close());
+    } = await search(pool, { job }).finally(() => pool.close());
     const tables = job && stored ? [[table, stored.rows] as const, ...(stored.more ?? [])] : [];
     const result = {
       ...leadingManifestFields(version),
@@ -91,14 +87,9 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
       seed,
       confidence,
       interrupted: signal?.aborted ?? false,
-      ...notes,
       ...body,
       ...(quorums.length > 0 && { quorums }),
-      ...diagnosticsField([
-        ...(scenario.caveats?.() ?? []),
-        ...(notes.unprobed ? [toWarning({ code: "unprobed-design", parts: [] })] : []),
-        ...warnings,
-      ]),
+      ...diagnosticsField([...(scenario.caveats?.() ?? []), ...warnings]),
       tables: Object.fromEntries(tables.map(([{ file }, rows]) => [file, rows.length])),
       timing: { workers: pool.threads, wall_s: secondsSince(start), events: pool.events },
     };

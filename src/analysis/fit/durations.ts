@@ -104,11 +104,19 @@ export function readDurations(
   if (ended.length + censored.length === 0) throw problems.fatal(WHOLE_FILE_POSITION, "all counts are 0");
   const isRepair = areRepairs || isRepairColumn(column.name, names);
   const kind = durationKindImpliedByColumn(column.name);
-  table.notes.push(...notesOn(names, column, censoring, specifiedUnit, unit));
-  if (!isRepair && censoring === undefined && (kind === "length" || kind === "quantity"))
-    table.notes.push(
-      `${quoteForTerminal(column.name)} is read as the time to failure. If it holds the durations of outages, specify it with --duration.`,
+  if (
+    !isRepair &&
+    column.isGuessed &&
+    censoring === undefined &&
+    (kind === "length" || kind === "quantity")
+  ) {
+    const name = quoteForTerminal(column.name);
+    throw problems.fatal(
+      WHOLE_FILE_POSITION,
+      `${name} may hold the durations of outages or lifetimes; read them as outages with --duration ${name}, or as lifetimes with --column ${name}`,
     );
+  }
+  table.notes.push(...notesOn(names, column, censoring, specifiedUnit, unit));
   const total = ended.length + censored.length;
   return {
     summary: `${formatCount(total)} duration${total === 1 ? "" : "s"}`,

@@ -1,4 +1,5 @@
 /** Accumulates what the rollouts of each change achieved, per replication. */
+import type { RolloutStage } from "../../model/changes.ts";
 import type { Model } from "../../model/model.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
@@ -12,14 +13,27 @@ export interface ChangeSummary {
   readonly every: number;
   /** The number of components that one rollout updates. */
   readonly targets: number;
+  /** The name of the cluster in which a rollout begins, if it begins with hosts or instances. */
+  readonly cluster?: string;
 }
 
-export function summarizeChanges({ changes }: Model): ChangeSummary[] {
-  return changes.map(({ name, every, stages }) => ({
+export function summarizeChanges(model: Model): ChangeSummary[] {
+  return model.changes.map(({ name, every, stages }) => ({
     name,
     every,
     targets: sumBy(stages, ({ subjects }) => subjects.length),
+    cluster: clusterOfStage(model, stages[0]),
   }));
+}
+
+function clusterOfStage(
+  { clusters, hosts, groups, instances }: Model,
+  stage?: RolloutStage,
+): string | undefined {
+  const first = stage?.subjects[0];
+  if (first === undefined) return undefined;
+  if (stage?.kind === "host") return clusters[hosts[first].cluster].name;
+  return stage?.kind === "instance" ? clusters[groups[instances[first].group].cluster].name : undefined;
 }
 
 const COLUMNS = ["updated", "skipped", "dropped", "running_s", "pending_s"] as const;

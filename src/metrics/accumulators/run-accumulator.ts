@@ -18,6 +18,7 @@ import {
 } from "../../engine/rare-events/evidence/account.ts";
 import { servicesCoveredByAccount } from "../../engine/rare-events/evidence/account-coverage.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-prescan.ts";
+import { settlingOf } from "../../engine/settling/settling.ts";
 import { nonInfrastructureCauses } from "../../model/causes/infrastructure.ts";
 import type { CostModel } from "../../model/cost.ts";
 import type { WeeklySchedule } from "../../model/hours.ts";
@@ -177,14 +178,12 @@ interface PlacementRuleSummary {
 
 /**
  * Returns the summary of `model`. A run has an importance sampling `plan`, or else the `prescanned` outages.
- * Only the samples from which other estimates are planned have neither. `isProbed` is set if the pilot
- * has probed the model for lasting effects.
+ * Only the samples from which other estimates are planned have neither.
  */
 export function summarizeModel(
   model: Model,
   plan?: BranchPlan,
   prescanned?: readonly PrescannedOutage[],
-  isProbed = false,
 ): ModelSummary {
   let covered: readonly number[] | undefined;
   const isCovered = (service: number): boolean => {
@@ -201,12 +200,12 @@ export function summarizeModel(
       plan?.lasting?.includes(each.name) ? { ...each, lasts: Math.max(each.lasts, model.horizon / 2) } : each,
     ),
     accounts: accountsOf(model, plan).map((entries, service) => entries.concat(placements[service] ?? [])),
-    ...(plan && { isForced: true }),
-    ...(plan && isProbed && { isCovered }),
+    ...(plan && { isForced: true, isCovered }),
     ...(isScriptOnly(model) && { isExact: () => isDeterministicDrill(model) }),
     prescanned,
     exchangeable: exchangeableServiceSets(model),
-    driftScope: driftScopeOf(model),
+    // An aged placement may go on drifting, because the results describe its stated age.
+    driftScope: settlingOf(model) > 0 ? undefined : driftScopeOf(model),
     unsettled: unsettledByService(model),
     tails: model.start.tails,
     regularChances: nonPoissonFailureChances(model),

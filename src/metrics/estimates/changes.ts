@@ -39,13 +39,14 @@ export function changesInRows(rows: readonly MetricRow[]): ChangeResult[] {
 export function lateChangeWarnings(run: RolloutRun): Warning[] {
   // The warnings quote no interval, so any level will do.
   const estimates = estimateChanges(run, 0.95);
-  return run.rollouts.records.flatMap(({ name, every, skipped, dropped }) => {
+  return run.rollouts.records.flatMap(({ name, every, cluster, skipped, dropped }) => {
     const { update_interval, skipped_share } = estimates.find((each) => each.name === name)?.metrics ?? {};
     const isLate = update_interval
       ? update_interval.estimate > (1 + LATE_SHARE_MAX) * every
       : sum(skipped.values()) + sum(dropped.values()) > 0;
     const figures = {
       interval_s: every,
+      ...(update_interval === undefined && { cluster }),
       achieved_s: update_interval?.estimate,
       skipped_share: skipped_share?.estimate ?? 0,
     };

@@ -203,3 +203,16 @@ export function engineVersionMismatchWarning(runs: readonly StoredProvenance[]):
   const stored = "This report shows the stored figures. Running it again may give different ones.";
   return text(notices.length > 0 && warningToneLine(`${notices.join(" ")} ${stored}`));
 }
+
+/** Drops the warning of an interruption from the finished `runs`, if another run shows where it came. */
+export function withInterruptionOfUnfinished(
+  runs: readonly Result[],
+  notRun: readonly string[],
+): readonly Result[] {
+  const isFinished = ({ run: { replications } }: Result): boolean =>
+    replications.finished >= replications.asked;
+  if (notRun.length === 0 && runs.every(isFinished)) return runs;
+  return runs.map((result) =>
+    isFinished(result) ? withFilteredWarnings(result, ({ code }) => code !== "interrupted") : result,
+  );
+}

@@ -19,7 +19,7 @@ import type { RunScenario } from "../stored/described-scenario.ts";
 import type { Evaluation } from "./evaluation.ts";
 
 export function runAccumulatorFor(model: Model, sampling: SamplingSetup, seed: string): RunAccumulator {
-  const summary = summarizeModel(model, sampling.runner.plan, sampling.prescanned, !sampling.isUnprobed);
+  const summary = summarizeModel(model, sampling.runner.plan, sampling.prescanned);
   return new RunAccumulator(summary, parameterUncertaintyOf(seed, model));
 }
 
@@ -42,7 +42,6 @@ export function manifestOfEvaluation(
     accumulator,
     isForced: sampling.runner.plan !== undefined,
     plainBecause: sampling.plainBecause,
-    isUnprobed: sampling.isUnprobed,
     runSize,
     replications: { asked, finished },
     statisticalWarnings: [

@@ -41,13 +41,19 @@ export function warningsOfDesign(
   { accumulator, statisticalWarnings, singlePoints, assumedShares, downtimes }: EvaluationFindings,
 ): Warning[] {
   const isRandom = !isScriptOnly(model);
-  const observed = accumulator ? mechanismWarnings(accumulator, singlePoints) : singlePoints;
-  const late = observed.filter(isUnkeptInterval).map(({ parts: [change] }) => change);
+  const stated = scenario.warnings();
+  const changesOf = (warnings: readonly Warning[]): string[] =>
+    warnings.filter(isUnkeptInterval).map(({ parts: [change] }) => change);
+  const without = (warnings: readonly Warning[], changes: readonly string[]): Warning[] =>
+    warnings.filter((warning) => !isUnkeptInterval(warning) || !changes.includes(warning.parts[0]));
+  // A certain obstacle replaces the measured interval, which in turn replaces its arithmetic bound.
+  const blocked = changesOf(stated.filter(({ figures }) => figures.obstacle !== undefined));
+  const observed = without(
+    accumulator ? mechanismWarnings(accumulator, singlePoints) : singlePoints,
+    blocked,
+  );
   return [
-    // The measured interval replaces its arithmetic bound.
-    ...scenario
-      .warnings()
-      .filter((warning) => !isUnkeptInterval(warning) || !late.includes(warning.parts[0])),
+    ...without(stated, changesOf(observed)),
     ...(isRandom ? statisticalWarnings : []),
     ...observed,
     ...(isRandom ? defaultRateWarnings(scenario.defaultRates, assumedShares) : []),

@@ -317,7 +317,7 @@ function reservationsOf(
   // ratio that converts between them.
   const isRatio = kind === "cpu" && overcommit.cpu < Number.POSITIVE_INFINITY;
   const ratio = isRatio ? ` (at ${overcommit.cpu} vCPUs per core)` : "";
-  const format = kind === "cpu" ? cores : gib;
+  const format = kind === "cpu" ? cores : sizesLike(hosts[0]?.size.memory ?? 0);
   // Too large a total is an error except on Kubernetes, which accepts more pods than fit and leaves some of
   // them pending.
   if (total > capacity + TOLERANCE && cluster.on.name !== "kubernetes")
@@ -344,6 +344,7 @@ function checkFits(
   const maxCores = hosts.reduce((most, host) => Math.max(most, host.cores), 0);
   const maxMemory = hosts.reduce((most, host) => Math.max(most, host.memory), 0);
   const { cpu, memory, reservedCpu, reservedMemory, cpuClass } = group;
+  const format = sizesLike(memory);
   if (cpu > maxCores)
     compilation.report(
       [...path, "cpu"],
@@ -352,7 +353,7 @@ function checkFits(
   if (memory > maxMemory)
     compilation.report(
       [...path, "memory"],
-      `${gib(memory)} exceeds the capacity of the largest host (${gib(maxMemory)})`,
+      `${format(memory)} exceeds the capacity of the largest host (${format(maxMemory)})`,
     );
   if (reservedCpu > cpu + TOLERANCE || reservedMemory > memory) {
     compilation.report([...path, "reserved"], "the reservation exceeds the size of the instance");
@@ -371,8 +372,11 @@ function cores(value: number): string {
   return `${Number(value.toPrecision(6))} cores`;
 }
 
-function gib(bytes: number): string {
-  return `${Number((bytes / 1024 / 1024 / 1024).toPrecision(6))}GiB`;
+/** Returns a formatter for the units in which the scenario has stated the size `stated`, in bytes. */
+function sizesLike(stated: number): (bytes: number) => string {
+  const isDecimal = stated % 1e6 === 0 && stated % 2 ** 20 !== 0;
+  const [unit, size] = isDecimal ? ["GB", 1e9] : ["GiB", 2 ** 30];
+  return (bytes) => `${Number((bytes / size).toPrecision(6))}${unit}`;
 }
 
 /**

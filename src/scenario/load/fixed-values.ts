@@ -43,13 +43,29 @@ export function valuesWithUnsettableFlags(resolved: ResolvedScenario): ValueWith
       const keys = key ? [key] : isStated && ["timings", ...path.slice(3)];
       return { ...row, fixed: true, ...(keys && { setWith: formatKeyPath([section, name, ...keys]) }) };
     }
+    if (section === "clusters" && inner === "storage" && hasShadowedDatastore(resolved, name)) {
+      // A plain name selects the domain, which has none of the settings of a datastore.
+      if (resolved.scenario.clusters[name].storage.isName) return path.length === 3 ? row : [];
+      if (path.length === 3 && row.origin !== "set by you") return { ...row, value: `{${row.value}: {}}` };
+    }
     const isConditional = section === "services" && inner === "failover";
-    const isPrivate = isEngineParameterPath(row.path) && !isSettablePolicy(path);
+    const isPrivate = isEngineParameterPath(row.path) && !isSettablePolicy(path, resolved);
     return isPrivate || (isConditional && isRefused(row)) ? { ...row, fixed: true } : row;
   });
 }
 
-function isSettablePolicy([, , inner, policy, key]: readonly string[]): boolean {
+/** Returns whether a domain has the name of the datastore of `cluster`. */
+function hasShadowedDatastore({ scenario }: ResolvedScenario, cluster: string): boolean {
+  const { name, store } = scenario.clusters[cluster].storage;
+  return store !== undefined && scenario.domains?.[name] !== undefined;
+}
+
+/** Kubernetes has no `policies`, and a list can be set only as a whole. */
+function isSettablePolicy(
+  [, name, inner, policy, key, item]: readonly string[],
+  { scenario }: ResolvedScenario,
+): boolean {
+  if (scenario.clusters[name].on.name === "kubernetes" || /^\d+$/.test(item ?? "")) return false;
   return inner === "policies" && [valueAt(SETTABLE_POLICIES, [policy])].flat().includes(key);
 }
 
@@ -58,8 +74,10 @@ function isSettablePolicy([, , inner, policy, key]: readonly string[]): boolean 
  */
 export function isEngineParameterPath(path: string): boolean {
   if (!path.includes(".policies.")) return false;
-  const [section, , inner, next] = parseKeyPath(path);
-  return section === "clusters" && (inner === "policies" || (inner === "storage" && next === "policies"));
+  const [section, , inner, ...rest] = parseKeyPath(path);
+  return (
+    section === "clusters" && (inner === "policies" || (inner === "storage" && rest.includes("policies")))
+  );
 }
 
 /**

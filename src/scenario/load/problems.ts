@@ -172,6 +172,9 @@ const YAML_MESSAGES: Readonly<Record<string, string>> = {
   NON_STRING_KEY: "a key must be a name, not a map or list",
 };
 
+/** Matches a line up to a space from a web page, in its indentation or after a key, a comma or a dash. */
+const ODD_SPACE = /^(?:[ -]*|[^\n#"']*?[:,])([\u00a0\u2000-\u200b\u202f\u205f\u3000])/m;
+
 /**
  * Returns the first error or warning of the YAML parser, if any, since later ones usually follow from it. An
  * error about a non-string key is usually a side effect too, so it is returned only if there is no other.
@@ -181,6 +184,13 @@ export function firstYamlSyntaxError(source: ScenarioSource): ScenarioError | un
   const first = errors.find(({ code }) => code !== "NON_STRING_KEY") ?? errors[0];
   if (first === undefined) return undefined;
   const { pos, message, code } = first;
+  const space = ODD_SPACE.exec(source.text);
+  if (space !== null) {
+    const code = `U+${space[1].charCodeAt(0).toString(16).toUpperCase().padStart(4, "0")}`;
+    const kind = /[\u00a0\u2007\u202f]/.test(space[1]) ? "a no-break space" : "an invisible character";
+    const advice = `this is ${kind} (${code}), which YAML does not read as a space; replace it with an ordinary one`;
+    return scenarioErrorAtOffset(source, space.index + space[0].length - 1, advice);
+  }
   const indented = overindentedKeyAt(source.text, first);
   if (indented !== undefined) {
     const { offset, key } = indented;

@@ -2,8 +2,10 @@
  * The table through which all log layouts are read. It records which columns were read and which rows were
  * skipped, so that the notes report every unread column and skipped row.
  */
+
 import { cellWithAmbiguousPoint } from "../../text/ambiguous-point.ts";
 import { formatCount, formatCountWithNoun } from "../../text/format/format.ts";
+import { isSummaryLabel } from "../../text/summary-row.ts";
 import type { OutageLogOptions } from "./log.ts";
 import { type OutageLogCell, quoteForTerminal } from "./problems.ts";
 
@@ -48,8 +50,6 @@ const EMPTY_CELL = /^(|-+|–|—|\?|null|nil|none|n\/?a|#n\/a|nan|nat|unknown|\
 export function isEmptyCell(text: string): boolean {
   return text.length === 0 || EMPTY_CELL.test(text);
 }
-
-const SUMMARY = /^((grand |sub-?)?totals?|sum|average|mean|median):?$/i;
 
 /** The number of values that are sampled to detect what a column holds, such as dates or durations. */
 const SAMPLE_SIZE = 50;
@@ -121,7 +121,7 @@ export class OutageLogTable {
   isData(row: number, column: number, isRecord: (row: number) => boolean): boolean {
     if (this.peek(row, column).text.replace(/^\uFEFF"?|"$/g, "") === this.names[column]) return false;
     const { text, value } = this.peek(row, 0);
-    if (value !== undefined || !SUMMARY.test(text) || isRecord(row)) return true;
+    if (value !== undefined || !isSummaryLabel(text) || isRecord(row)) return true;
     this.skip("with a total or an average");
     return false;
   }

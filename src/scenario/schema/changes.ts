@@ -64,7 +64,9 @@ const badChange: typeof badChangeKeys = {
     const { dormant, ...others } = defaults as DefaultTree;
     const own = {
       ...others,
-      ...(dormant && asMap(written).after === undefined && { dormant }),
+      // `explain` omits this `after`, because writing it out would remove the dormant time.
+      ...(dormant &&
+        asMap(written).after === undefined && { dormant, after: others.after ?? sourced("0s", "") }),
       ...(updatesDeployments(node.root, valueAt(node.root, [...node.path.slice(0, 2), "to"])) && {
         repair: DEPLOYMENT_ROLLBACK_TIME,
       }),

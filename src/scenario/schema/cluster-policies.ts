@@ -11,7 +11,7 @@ import { ConfigNode, ReadContext } from "./config-node.ts";
 import { recoveryPoliciesFromReset } from "./people.ts";
 import { POLICY_TYPES, policyDefaultsWithSource } from "./policies.ts";
 import type { NameAtPath } from "./reference.ts";
-import { statedPolicyLayer } from "./stated-policies.ts";
+import { changesRecoveryTime, statedPolicyLayer } from "./stated-policies.ts";
 import type { StorageSpec } from "./storage.ts";
 
 export type ClusterPolicies = Omit<EnginePolicies, "store">;
@@ -41,11 +41,15 @@ const SLOW_NETWORK_LIMIT = 1.25e9;
  * the cluster's entry in the scenario, `keys` holds that entry's parsed values, and `on` is the platform that
  * supplies defaults.
  */
-export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySettings): ClusterPolicies {
+export function clusterPolicies(
+  node: ConfigNode,
+  on: Platform,
+  keys: PolicySettings,
+): { policies: ClusterPolicies; isOperatorTimeStated: boolean } {
   const { platform, recovery, rebalancing, storage, hosts, spare, migration, proactive } = keys;
   const diskTimeout = node.at("diskTimeout").value;
   const isSlow = Object.values(hosts).some(({ network }) => network < SLOW_NETWORK_LIMIT);
-  const defaults = mergeLayers(
+  const unstated = mergeLayers(
     on.policies,
     isSlow ? on.onSlowNetwork : undefined,
     platform.policies(platform.values),
@@ -63,8 +67,8 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
     policyDefaultsWithSource({ recovery: recoveryPoliciesFromReset(node.at("reset")) }, { source: "" }),
     keys.networkGap &&
       policyDefaultsWithSource({ migration: { networkGap: node.at("networkGap").written } }, { source: "" }),
-    statedPolicyLayer(node.at("policies").written),
   );
+  const defaults = mergeLayers(unstated, statedPolicyLayer(node.at("policies").written, unstated));
   const policies = node
     .withValue(undefined)
     .withDefaults({ policies: defaults }, "platform default")
@@ -80,7 +84,8 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
       "migration",
       "whenNotConverging",
     ]);
-  return effective;
+  const isOperatorTimeStated = changesRecoveryTime(node.at("policies").written, unstated, "operator");
+  return { policies: effective, isOperatorTimeStated };
 }
 
 /**

@@ -327,11 +327,12 @@ export const clusterType: SchemaType<ClusterSpec> = {
       ...(node.defaults as DefaultTree | undefined),
     };
     const keys = clusterSchemaTypeFor(on).read(node.withDefaults(defaults, "platform default"));
-    const policies = node.hasNoErrors ? clusterPolicies(node, on, keys) : ({} as ClusterPolicies);
+    const { policies, isOperatorTimeStated } = node.hasNoErrors
+      ? clusterPolicies(node, on, keys)
+      : { policies: {} as ClusterPolicies, isOperatorTimeStated: false };
     const isSelfManaged =
       single.management === undefined ||
       (Object.hasOwn(defaults, "management") && asMap(single.hosts).controllers !== "none");
-    const isOperatorTimeStated = keys.policies?.recovery?.operator !== undefined;
     return { ...keys, hosts: withClusterLocation(keys), on, isSelfManaged, policies, isOperatorTimeStated };
   },
 };

@@ -36,6 +36,8 @@ export function withFailureDataSetSyntax<T>(base: SchemaType<T>, kind: string): 
     schema: { anyOf: [from, schema] },
     read: (node) => {
       const { written } = node;
+      // A default of `none` has no modes, whose rows in `explain` would show it.
+      if (written === undefined && node.value === "none") node.recordValue("none");
       const { from: source, ...rest } = isMap(written) ? written : { from: written };
       if (typeof rest.times === "number")
         throw new InvalidValueError(insteadOfTimes(node, rest.times, source, kind));

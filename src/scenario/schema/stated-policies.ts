@@ -1,9 +1,10 @@
 /** The schema of `policies`: the engine parameters that a scenario may set. The others are private. */
+
 import type { DefaultTree } from "../../catalog/sourced-default.ts";
-import { asMap, mapValues } from "../paths.ts";
+import { asMap, mapValues, valueAt } from "../paths.ts";
 import { map } from "./maps.ts";
 import { POLICY_SETTINGS, policyDefaultsWithSource } from "./policies.ts";
-import { optional, type SchemaType, type Settings } from "./type.ts";
+import { formatValueForDisplay, optional, type SchemaType, type Settings } from "./type.ts";
 
 type PolicyName = keyof typeof POLICY_SETTINGS;
 type SettableKeys = { readonly [P in PolicyName]: readonly (keyof (typeof POLICY_SETTINGS)[P])[] };
@@ -101,10 +102,27 @@ export const clusterPoliciesType: SchemaType<Readonly<Record<string, StatedPolic
 export const datastorePoliciesType: SchemaType<StatedPolicy> = statedPolicyType("store");
 
 /** Returns the valid `written` policies as the topmost layer of defaults. `explain` lists them only once. */
-export function statedPolicyLayer(written: unknown): DefaultTree {
+export function statedPolicyLayer(written: unknown, unstated: DefaultTree = {}): DefaultTree {
   const policies = mapValues(asMap(written), asMap);
   // A stated fencing time is the whole time, including that of asking peers.
-  if (policies.recovery?.fencing !== undefined)
+  if (changesRecoveryTime(written, unstated, "fencing"))
     policies.recovery = { ...policies.recovery, fencingPerPeerBatch: "0s" };
   return policyDefaultsWithSource(policies, { source: "" });
+}
+
+/**
+ * Returns whether the `written` policies state a time other than its default in `unstated`. Such a time
+ * counts as measured, whereas a default that is written out must change nothing.
+ */
+export function changesRecoveryTime(
+  written: unknown,
+  unstated: DefaultTree,
+  key: "fencing" | "operator",
+): boolean {
+  const stated = valueAt(written, ["recovery", key]);
+  const usual = valueAt(unstated, ["recovery", key, "value"]);
+  return (
+    stated !== undefined &&
+    (usual === undefined || formatValueForDisplay(stated) !== formatValueForDisplay(usual))
+  );
 }

@@ -37,7 +37,7 @@ export interface ParameterContribution {
   readonly input: string;
   /**
    * This parameter's share of the variance that all uncertain parameters cause. It counts only what the
-   * parameter explains alone.
+   * parameter explains alone, and is NaN unless it clearly exceeds its noise.
    */
   readonly share: number;
   /** The statistic's estimate and interval if this parameter is fixed at its median. */
@@ -146,7 +146,7 @@ export class ParameterUncertaintyEstimator {
         );
         return { input, share: means.shareOf(i), given: clampInterval(given, 0, Infinity) };
       })
-      .sort((a, b) => b.share - a.share);
+      .sort((a, b) => (b.share || 0) - (a.share || 0));
   }
 
   /**

@@ -9,6 +9,7 @@
 import { studentQuantile } from "../distributions.ts";
 import { momentsOf, variance } from "../moments.ts";
 import { exp, log } from "../numerics/elementary.ts";
+import { sum } from "../sum.ts";
 import { fitResponseSurface } from "./response.ts";
 
 /**
@@ -23,6 +24,9 @@ const LOG_SCALE_MAX_VARIANCE = 0.2;
  * noise by this many standard errors, the residuals count as noise and are set to zero.
  */
 const SIGNIFICANCE_MARGIN = 1.5;
+
+/** The highest chance that noise alone gives any parameter of a statistic a share (assumption). */
+const FALSE_SHARE_CHANCE = 0.002;
 
 /**
  * The upper quartile of the standard normal distribution. A parameter whose normal score is within this
@@ -44,6 +48,8 @@ export class MeanShrinkageEstimator {
   readonly #shrunken: Float64Array;
   /** The fitted effect of each parameter on the mean, indexed by parameter and then parameter sample. */
   readonly #effects: readonly Float64Array[];
+  /** For each parameter, whether its effect clearly exceeds what noise would give it. */
+  readonly #isClear: readonly boolean[];
 
   /**
    * Takes the results for at least two samples of the uncertain parameters. `scores[p][s]` is the value of
@@ -65,6 +71,9 @@ export class MeanShrinkageEstimator {
     this.#sign = isLog ? Math.sign(means[0]) : 0;
     this.#shrunken = scaledMeans.map((mean, sample) => mean - (1 - residualScale) * residuals[sample]);
     this.#effects = effects;
+    // The best of many parameters fits noise by chance, so the level is divided among them.
+    const least = -2 * log(FALSE_SHARE_CHANCE / effects.length);
+    this.#isClear = effects.map((effect) => robustScoreOf(effect, residuals) > least);
   }
 
   /** The estimated true mean under each parameter sample, on the original scale. */
@@ -106,11 +115,12 @@ export class MeanShrinkageEstimator {
    * Returns how much of the uncertainty in a statistic, such as mean downtime, is due to the parameter with
    * index `input` alone. The result is a fraction: the variance of that parameter's fitted effect, divided by
    * the variance of the statistic. Both variances are taken across the random draws of the parameters, with
-   * simulation noise removed.
+   * simulation noise removed. The result is NaN unless the effect clearly exceeds its noise.
    */
   shareOf(input: number): number {
+    if (!this.#isClear[input]) return Number.NaN;
     const explained = variance(momentsOf(this.#effects[input]));
-    return explained === 0 ? 0 : Math.min(1, explained / variance(momentsOf(this.#shrunken)));
+    return Math.min(1, explained / variance(momentsOf(this.#shrunken)));
   }
 
   #toBounds(first: number, second: number): [number, number] {
@@ -133,6 +143,19 @@ export function meansAndNoiseBySample(halves: Float64Array): { means: Float64Arr
     means: samples.map((_, sample) => (halves[2 * sample] + halves[2 * sample + 1]) / 2),
     noises: samples.map((_, sample) => (halves[2 * sample] - halves[2 * sample + 1]) ** 2 / 4),
   };
+}
+
+/**
+ * Returns the square of a fitted effect over its standard error. The error is the larger of the usual one and
+ * White's, which allows for a few samples with long outages. Without a true effect, the result follows at
+ * most a chi-square distribution with two degrees of freedom.
+ */
+function robustScoreOf(effect: Float64Array, residuals: Float64Array): number {
+  const { mean } = momentsOf(effect);
+  const squares = effect.map((value) => (value - mean) ** 2);
+  const explained = sum(squares);
+  const white = sum(squares.map((square, sample) => square * residuals[sample] ** 2));
+  return explained === 0 ? 0 : explained ** 2 / Math.max(white, explained * variance(momentsOf(residuals)));
 }
 
 function interpolate(sorted: Float64Array, position: number): number {

@@ -92,12 +92,6 @@ export const SWEEP_WARNINGS = {
     message: (files: Names) =>
       `The results omit ${names(files)}, which other scenarios include. To add a file, give its path after the folder.`,
   },
-  "unprobed-design": {
-    description: "A design was not probed for lasting effects.",
-    message: () =>
-      "The downtime may be higher, because this study did not search for rare failures whose harm outlasts their repair. " +
-      "Check your choice with quorate run.",
-  },
   "sweep-without-sensitivity": {
     description: "Too few replications for sensitivity analysis.",
     message: (_: Names, { minimum }: { replications: number; minimum: number }) =>

@@ -211,7 +211,6 @@ export const EXAMPLES: { [Code in FindingCode]: Omit<WarningFinding<Code>, "code
   "sweep-omits-services": { parts: ["api"], figures: { unmet: 1 } },
   "unpriced-designs": { parts: ["2"] },
   "skipped-baseline": { parts: ["today.yaml"] },
-  "unprobed-design": { parts: [] },
   "sweep-without-sensitivity": { parts: [], figures: { replications: 4, minimum: 10 } },
   "stored-text": { parts: [], figures: { text: "Nothing stands in for array." } },
 };

@@ -10,6 +10,7 @@ import { isBinaryText } from "../../../text/binary.ts";
 import { type Csv, type CsvRow, lineAndColumnAt, parseCsv } from "../../../text/csv.ts";
 import { formatCount } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
+import { isSummaryLabel } from "../../../text/summary-row.ts";
 import { UsageError } from "../../../usage-error.ts";
 import type { DesignPoint } from "../designs/design.ts";
 import { withScenarioSpelling } from "./heading-paths.ts";
@@ -136,8 +137,13 @@ function labelsOf(
   if (header.cells.length > 1)
     throw refusal(header.offsets[1], "the table already has a column of labels; remove one of them");
   const lines = new Map<string, number>();
-  return rows.map(({ cells: [cell = ""], offsets: [offset = header.offsets[0]], line }) => {
+  return rows.map(({ cells: [cell = ""], offsets: [offset = header.offsets[0]], line }, i) => {
     const label = cell.trim().replace(/\s+/g, " ");
+    if (i === rows.length - 1 && i > 0 && isSummaryLabel(label))
+      throw refusal(
+        offset,
+        "this row looks like a summary of the table; remove it, or give the design another label",
+      );
     if (label === "") throw refusal(offset, `the design in line ${line} has no label; give every design one`);
     if (lines.has(label)) throw refusal(offset, `this label repeats line ${lines.get(label)}; change it`);
     lines.set(label, line);

@@ -3,11 +3,9 @@
  * it.
  */
 
-import { isMemoryless } from "../../../engine/rare-events/evidence/memoryless.ts";
 import { unseenFailureWarnings } from "../../../metrics/estimates/unseen-warnings.ts";
 import { omittedCauses } from "../../../model/causes/omitted-causes.ts";
 import { isScriptOnly } from "../../../model/injection/without-random-faults.ts";
-import type { Model } from "../../../model/model.ts";
 import type { Evaluation } from "../../../runner/evaluation/evaluation.ts";
 import { warningsOfDesign } from "../../../runner/evaluation/warnings.ts";
 import { markAsHandled, unlessAborted } from "../../../runner/pool/in-order.ts";
@@ -25,7 +23,7 @@ import {
 } from "../../../warnings/override-paths.ts";
 import { siteCapacity } from "../../../warnings/unequal-capacity.ts";
 import { automaticRecoveryOf } from "../../../warnings/unequal-recovery.ts";
-import { toWarning, type Warning } from "../../../warnings/warning.ts";
+import type { Warning } from "../../../warnings/warning.ts";
 import { scenarioWarnings } from "../../../warnings/warnings.ts";
 import type { RequestedSweepOptions, ValidatedSweep } from "../outcome.ts";
 import { isParameterRange } from "../parameters/parameter.ts";
@@ -76,7 +74,7 @@ export class DesignWarningFinder {
     };
     const warnings = warningsOfDesign(scenario, model, {
       accumulator: simulated?.accumulator,
-      statisticalWarnings: simulated ? this.#statisticalWarnings(simulated, model, result) : [],
+      statisticalWarnings: simulated ? this.#statisticalWarnings(simulated, result) : [],
       singlePoints: layout.singlePoints,
       assumedShares: result.assumedShares ?? [],
       downtimes:
@@ -113,8 +111,7 @@ export class DesignWarningFinder {
   }
 
   #statisticalWarnings(
-    { accumulator, sampling, runSize }: Evaluation<DesignAccumulator>,
-    model: Model,
+    { accumulator, runSize }: Evaluation<DesignAccumulator>,
     { replications, services, unseen = [] }: SweepDesignResult,
   ): Warning[] {
     const { method, select, precision } = this.#options;
@@ -127,9 +124,6 @@ export class DesignWarningFinder {
         designs: select === undefined ? "all" : "selected",
       }),
       ...accumulator.smallSampleWarnings(),
-      ...(sampling.isUnprobed && !isMemoryless(model)
-        ? [toWarning({ code: "unprobed-design", parts: [] })]
-        : []),
       ...(isAtLimit ? precisionWarnings({ ...runSize, services: reported }, services) : []),
     ];
   }

@@ -320,7 +320,7 @@ export class SweepEvaluator {
     if ((await unlessAborted(Promise.all(searches), this.#options.signal)) === undefined) return undefined;
     const accumulator = new DesignAccumulator(
       reportedServicesOfDesign(this.#sweep.candidates[design.point], this.services),
-      summarizeModel(design.model, sampling.runner.plan, sampling.prescanned, !sampling.isUnprobed),
+      summarizeModel(design.model, sampling.runner.plan, sampling.prescanned),
       Math.max(
         leastReplicationsOf(sampling, design.model),
         design.model.unknowns ? PARAMETER_SAMPLE_HALF_COUNT : 0,

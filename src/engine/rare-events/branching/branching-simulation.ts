@@ -169,7 +169,7 @@ export class BranchingSimulation {
     this.lookAhead = probe?.looksAhead
       ? new ResidualDegradationChecker(this.simulation, this.clocks)
       : undefined;
-    const nominalEvents = this.addProbedFailure() + this.follow(0);
+    const nominalEvents = this.addProbedFailure() + this.follow(0, probe?.until);
     this.clocks.settleAll();
     this.recordSamples();
     this.simulation.end(this.events);

@@ -44,6 +44,8 @@ export interface PilotProbeSettings {
   /** Whether to check which services stay degraded after each branch. */
   readonly looksAhead?: boolean;
   readonly raised?: OnDemandFailureBoost;
+  /** The time at which the nominal path ends, in seconds. The default is the horizon. */
+  readonly until?: number;
 }
 
 export interface ProbeOutcome {
@@ -90,7 +92,7 @@ export function rareFailureClasses(model: Model): FailureClass[] {
  * probe's number among the probes of `sourceClass`.
  */
 export function probedFailure(
-  { warmUp, horizon }: Model,
+  { warmUp, horizon }: Pick<Model, "warmUp" | "horizon">,
   sourceClass: Pick<FailureClass, "members" | "rates" | "rate">,
   index: number,
 ): NonNullable<PilotProbeSettings["failure"]> {

@@ -43,11 +43,12 @@ export function meanOnDemandFailureCount(
 /**
  * Returns the kinds of failure on demand that are not forced, and are so rare that a short run may not see
  * them. `baselines` are the pilot replications that probes are compared with. Each of them ran only the
- * fraction `share` of the branches of a regular replication.
+ * fraction `share` of the branches of a regular replication, for the fraction `ofTime` of its time.
  */
 export function rareFailuresOnDemand(
   baselines: readonly ProbeOutcome[],
   share: number,
+  ofTime = 1,
 ): BoostedOnDemandFailureKind[] {
   const kinds = new Map(baselines.flatMap(({ draws = [] }) => [...draws]));
   return [...kinds].flatMap(([kind, { name }]) => {
@@ -55,9 +56,9 @@ export function rareFailuresOnDemand(
       meanOnDemandFailureCount(baselines, kind, figure),
     );
     const simulated = nominal + branched / share;
-    if (simulated >= RARE_FAILURES_PER_REPLICATION || failures === 0) return [];
+    if (simulated / ofTime >= RARE_FAILURES_PER_REPLICATION || failures === 0) return [];
     return {
-      source: { unforced: name, failures, oversampling: simulated / failures },
+      source: { unforced: name, failures: failures / ofTime, oversampling: simulated / failures },
       raised: { kind, factor: EXPECTED_FAILURES_PER_PROBE / (nominal + branched) },
     };
   });

@@ -235,8 +235,13 @@ export class BranchPlanForecaster {
       cheapest = Math.min(cheapest, cost);
       scale = next;
     }
-    // A run with uncertain parameters has more replications, but needs no more branches in all.
-    return Math.min(scale, Math.max(least, REPLICATIONS_MIN / this.leastReplications));
+    if (this.model.unknowns === undefined || !this.isWary) return scale;
+    // A run with uncertain parameters has so many replications that it finds what the pilot has missed.
+    const { model, pilot, margins, isCoarse } = this;
+    return Math.min(
+      scale,
+      new BranchPlanForecaster(model, pilot, margins, { isCoarse }, false).scaleOf(plan),
+    );
   }
 
   /**

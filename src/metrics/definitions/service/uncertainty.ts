@@ -28,7 +28,7 @@ export const UNCERTAINTY_METRIC_FAMILIES = {
     unit: "1",
     each: "INPUT",
     description:
-      "Share of the parameter uncertainty (variance) in the downtime that one uncertain parameter explains alone. No interval.",
+      "Share of the parameter uncertainty (variance) in the downtime that one uncertain parameter explains alone. Null unless it clearly exceeds its noise. No interval.",
     estimate: (source) =>
       parameterEffects(source).map(({ input, share }) => ({
         of: input,

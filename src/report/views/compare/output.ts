@@ -28,7 +28,7 @@ import { rolloutsOfRunsSection } from "../rollouts.ts";
 import { type PrintableRun, type RunOutputOptions, warningLinesToPrint } from "../run/output.ts";
 import { sloMarginsSection } from "../run/plausible-range.ts";
 import { replicationsText } from "../run/sentences.ts";
-import { warningsOfRuns } from "../warnings.ts";
+import { warningsOfRuns, withInterruptionOfUnfinished } from "../warnings.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areAllScripted, comparisonSummary, ONE_SCREEN_TABLE_ROWS_MAX } from "./summary.ts";
@@ -99,7 +99,11 @@ function flooredOutput(
   const compared = { runs, differences };
   const warnings = [
     ...notRun.map((name) => warningToneLine(`${name} was interrupted before it started.`)),
-    ...warningLinesToPrint(runs, { folder, isBatch: differences.length === 0 }, options),
+    ...warningLinesToPrint(
+      withInterruptionOfUnfinished(runs, notRun),
+      { folder, isBatch: differences.length === 0 },
+      options,
+    ),
   ];
   const summary = { elsewhere: "listed by --full", warnings };
   if (!options.full && grid !== undefined)

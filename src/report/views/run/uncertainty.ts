@@ -49,7 +49,7 @@ export function intervalCoverageNote(
 /** Advises measuring each uncertain parameter that is the main source of a service's uncertainty. */
 export function uncertainParameterLines({ run }: Result, services: readonly ServiceResult[]): string[] {
   const byParameter = groupByKey(
-    services.filter(isParameterUncertaintyDominant),
+    services.filter((service) => isParameterUncertaintyDominant(service) && hasLeadingParameter(service)),
     ({ each }) => each.doubt_share[0].of,
   );
   return byParameter.map(([path, [{ name, each, thresholds }]]) => {
@@ -60,6 +60,10 @@ export function uncertainParameterLines({ run }: Result, services: readonly Serv
     );
     return `Measuring ${assumedValueText(path)} would narrow the CI most. If that parameter is ${median}, ${name} has ${downtime} of downtime per year.`;
   });
+}
+
+function hasLeadingParameter({ each }: ServiceResult): boolean {
+  return each.doubt_share[0].value.estimate > 0;
 }
 
 /** Builds the sections on uncertain parameters and on assumed values. `values` are the inputs of the run. */
@@ -87,7 +91,10 @@ function parameterSection(result: Result, most: number, prefix: string): Section
       ["parameter", ({ of }) => shortParameterName(of)],
       [
         numericColumn("share of the variance"),
-        ({ share }) => ({ estimate: formatWholePercent(share), interval: "", bar: share }),
+        ({ share }) =>
+          Number.isNaN(share)
+            ? "within noise"
+            : { estimate: formatWholePercent(share), interval: "", bar: share },
       ],
       [
         numericColumn(withConfidenceLevel("downtime per year if it is at its median", result.run)),

@@ -96,8 +96,7 @@ function stakeOf(
     return "choice";
   if (code === "drains-blocked")
     return isOnLeader && Number(figures.abandoned_share) > 0 ? "choice" : undefined;
-  if (code === "unprobed-design" || (code === "broken-rule" && figures.kind !== "shared"))
-    return isOnLeader ? "estimate" : undefined;
+  if (code === "broken-rule" && figures.kind !== "shared") return isOnLeader ? "estimate" : undefined;
   if (isCaveat(warning) || code === "broken-rule") return isOnLeader ? "choice" : undefined;
   if (urgencyOf(warning) > 0) return undefined;
   return isOnLeader ? "choice" : "estimate";

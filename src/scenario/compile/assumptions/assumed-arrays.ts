@@ -25,7 +25,9 @@ export function assumedArrayDefaults(stated: StatedSite): DefaultTree[] {
 }
 
 /** Returns whether the `storage` of a cluster says nothing about the location of its shared disks. */
-function isUndescribed({ scenario, isStated }: StatedSite, cluster: string): boolean {
+function isUndescribed(stated: StatedSite, cluster: string): boolean {
+  const { scenario, isStated } = stated;
+  if (stated.hasStatelessPods(cluster)) return false;
   const { storage } = scenario.clusters[cluster];
   return storage.isUndescribed ?? (storage.name === "shared" && !isStated(["clusters", cluster, "storage"]));
 }

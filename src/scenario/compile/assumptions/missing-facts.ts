@@ -1,6 +1,6 @@
 /** Collects the cautious defaults that depend on the rest of a scenario. */
 
-import { assumed, type DefaultTree } from "../../../catalog/sourced-default.ts";
+import { assumed, type DefaultTree, sourced } from "../../../catalog/sourced-default.ts";
 import { assumedArrayDefaults } from "./assumed-arrays.ts";
 import { assumedLinkDefaults } from "./assumed-links.ts";
 import { assumedLockDefaults } from "./assumed-locks.ts";
@@ -14,8 +14,19 @@ export function defaultsForMissingFacts(stated: StatedSite): DefaultTree[] {
     ...assumedLinkDefaults(stated),
     ...assumedLockDefaults(stated),
     ...assumedOverheadDefaults(stated),
+    ...statelessPodDefaults(stated),
     ...volumeRecoveryDefaults(stated),
   ];
+}
+
+function statelessPodDefaults(stated: StatedSite): DefaultTree[] {
+  const storage = sourced(
+    "empty",
+    "`recovery: reschedule` is for pods, which have no volume unless they state one",
+  );
+  return Object.keys(stated.scenario.clusters)
+    .filter((cluster) => stated.hasStatelessPods(cluster))
+    .map((cluster) => ({ clusters: { [cluster]: { storage } } }));
 }
 
 const RECOVERY_WITH_VOLUME = assumed(

@@ -26,6 +26,16 @@ export class StatedSite {
     return all.length > 1 || all.some((spec) => declaredItemCount(scenario, spec) > 1);
   }
 
+  /** Returns whether the instances of `cluster` are pods, which have no volume by default. */
+  hasStatelessPods(cluster: string): boolean {
+    const { recovery, storage } = this.scenario.clusters[cluster];
+    return (
+      recovery.name === "reschedule" &&
+      storage.name === "shared" &&
+      !this.isStated(["clusters", cluster, "storage"])
+    );
+  }
+
   /** Compiles the site on first use. An invalid one is undefined, and the compiler reports it later. */
   compiled(): Compilation | undefined {
     this.#compiled ??= { site: compiledSiteOf(this.scenario) };

@@ -82,7 +82,7 @@ const FILLERS = ["single-point-of-failure", "lasting-effect", "unused-domain"].m
 test("warnings on the choice precede those on a verdict, and none of them is hidden", () => {
   const lines = screenOf(
     ...FILLERS,
-    warning("unprobed-design", [0], []),
+    warning("broken-rule", [0], [], { kind: "spread" }),
     warning("assumed-recovery", [2], ["api"], { verdict_of: "api" }),
     warning("drains-blocked", [0], [], { abandoned_share: 0.5 }),
     warning("unequal-capacity", [3]),
@@ -91,7 +91,7 @@ test("warnings on the choice precede those on a verdict, and none of them is hid
     "unequal-capacity",
     "drains-blocked",
     "assumed-recovery",
-    "unprobed-design",
+    "broken-rule",
   ]);
 });
 

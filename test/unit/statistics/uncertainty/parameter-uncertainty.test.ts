@@ -132,3 +132,14 @@ test("three parameter samples are too few to give bounds", () => {
   const { uncertainty, pooled, values } = simulated("few", 1, singleRate, forced(0.1), 6);
   expect(uncertainty.mean(pooled, values, 1)).toMatchObject({ lower: 0, upper: 1 });
 });
+
+test("noise gives no parameter a share, and a clear effect has one", () => {
+  const sharesOf = (seed, response, noise) => {
+    const { uncertainty, values, pooled } = simulated(seed, 4, response, noise);
+    return uncertainty.contributions(pooled, values).filter(({ share }) => share > 0);
+  };
+  const seeds = Array.from({ length: 300 }, (_, seed) => `share ${seed}`);
+  expect(seeds.filter((seed) => sharesOf(seed, () => 1, plain).length > 0).length).toBeLessThanOrEqual(2);
+  for (const seed of seeds.slice(0, 20))
+    expect(sharesOf(seed, ([first]) => Math.exp(first / 2), forced(0.3))[0].input).toBe("input 0");
+});
