@@ -34,16 +34,21 @@ export interface AssumedPauseFigures {
   readonly stop_share?: number;
 }
 
-/** Stops are named if they cause at least this share of a downtime. */
-const STOP_SHARE_MIN = 0.05;
+/** Pauses and stops are named if they cause at least this share of a downtime. */
+const NAMED_SHARE_MIN = 0.05;
 
-function stripingText({ layout, stop_hosts, data_share = 1, stop_share = 0 }: AssumedPauseFigures): string {
-  if (layout !== "striped") return "";
-  if (stop_share < STOP_SHARE_MIN) return " Each lost host pauses every volume.";
-  return (
-    ` Up to ${formatWholePercent(stop_share)} comes from stopping every volume of unknown size while ${stop_hosts} hosts are lost. ` +
-    `They share only ${formatRoughValue(data_share, PERCENT_SCALE)} of the data, so state each "disk".`
-  );
+function assumedPauseText(services: readonly string[], figures: AssumedPauseFigures): string {
+  const { datastore, layout, setting, share, stop_hosts, data_share = 1, stop_share = 0 } = figures;
+  const downtime = `of the downtime of ${formatAbridgedNameList(services, NAMES_MAX, " and ")}`;
+  const pause =
+    `The assumed pause of ${datastore}, about ${formatDuration(figures.mean_s)}, causes ${services.length > 1 ? "at least " : ""}` +
+    `${formatWholePercent(share)} ${downtime}. Measure it, and set \`${setting}\`.`;
+  if (layout !== "striped") return pause;
+  if (stop_share < NAMED_SHARE_MIN) return `${pause} Each lost host pauses every volume.`;
+  const stop =
+    `Up to ${formatWholePercent(stop_share)} ${downtime} comes from stopping every volume of unknown size while ${stop_hosts} hosts are lost. ` +
+    `They share only ${formatRoughValue(data_share, PERCENT_SCALE)} of the data, so state each "disk".`;
+  return share < NAMED_SHARE_MIN ? stop : `${pause} ${stop}`;
 }
 
 const VIOLATIONS = {
@@ -146,10 +151,7 @@ export const DOWNTIME_CAUSE_WARNINGS = {
   "assumed-pause": {
     description:
       "The default I/O pause of a datastore, with the stops of a large Ceph cluster, causes over a third of a service's downtime.",
-    message: (services: readonly string[], figures: AssumedPauseFigures): string =>
-      `The assumed pause of ${figures.datastore}, about ${formatDuration(figures.mean_s)}, causes ${services.length > 1 ? "at least " : ""}` +
-      `${formatWholePercent(figures.share)} of the downtime of ${formatAbridgedNameList(services, NAMES_MAX, " and ")}. ` +
-      `Measure it, and set \`${figures.setting}\`.${stripingText(figures)}`,
+    message: assumedPauseText,
   },
   "assumed-recovery": {
     description: "A recovery by responders that the scenario does not ask for shortens a service's downtime.",

@@ -91,8 +91,9 @@ export const PRECISION_WARNINGS = {
     message: (services: readonly string[], { needed, rule, instances }: PlacementFigures): string =>
       `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: A rare placement makes redundant members share one ` +
       "failure domain. This run may have missed it, so the interval is widened. " +
-      (rule === undefined ? "Add an apart rule" : `To prevent it, give ${instances} the rule "${rule}"`) +
-      `, or use --replications ${BigInt(needed)} or more.`,
+      (rule === undefined
+        ? `Add an apart rule, or use --replications ${BigInt(needed)} or more.`
+        : `To prevent the placement, give ${instances} the rule "${rule}". More --replications only narrow the interval.`),
   },
   "unsampled-redundancy-loss": {
     description:

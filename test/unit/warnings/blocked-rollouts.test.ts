@@ -4,11 +4,11 @@ import { blockedRolloutFindings } from "../../../src/warnings/blocked-rollouts.t
 import { toWarning } from "../../../src/warnings/warning.ts";
 import { modelFor } from "../../support/simulate.ts";
 
-const messagesFor = (a, to = "[b, a]") =>
+const messagesFor = (a, to = "[b, a]", pos = "") =>
   blockedRolloutFindings(
     modelFor(
       `clusters:
-  a: {management: none, instances: {pos: {}}, ${a}}
+  a: {management: none, instances: {pos: {${pos}}}, ${a}}
   b: {platform: vsphere, management: none, hosts: {esx: 4}, instances: {erp: {}}}
 changes: {upgrade: {to: ${to}, every: 90d}}
 services: {store: {needs: pos}}`,
@@ -31,8 +31,24 @@ test("storage with one copy is named", () => {
 });
 
 test.each([
+  ["anti-affinity", "count: 3, apart: host", 1],
+  ["host affinity", "in: host-01", 1],
+  ["anti-affinity with a free host", "count: 2, apart: host", 0],
+  ["a soft rule", "count: 3, spread: host", 0],
+])("hard rules are named only if they hold a VM: %s", (_, pos, count) => {
+  const message = expect.stringContaining("the hard rules of a/pos allow no other host of a");
+  expect(messagesFor("platform: vsphere, hosts: {host: 3}", "a", pos)).toEqual(Array(count).fill(message));
+});
+
+test.each([
+  [
+    "a drain that powers VMs off",
+    "platform: vsphere, hosts: {host: 3}",
+    "a, blocked: power-off",
+    "count: 3, apart: host",
+  ],
   ["spare: 0", "platform: vsphere, spare: 0, hosts: {host: 2}", undefined],
   ["a third host", "platform: vsphere, hosts: {host: 3}", undefined],
   ["a host that joins later", "platform: vsphere, hosts: {host: 2, new: {joins: 10d}}", undefined],
   ["a change of another cluster", "platform: vsphere, hosts: {host: 2}", "b"],
-])("there is no warning with %s", (_, cluster, to) => expect(messagesFor(cluster, to)).toEqual([]));
+])("there is no warning with %s", (_, cluster, to, pos) => expect(messagesFor(cluster, to, pos)).toEqual([]));

@@ -60,3 +60,12 @@ test("the entry closes once ten replications have the placement", async () => {
   const { lower, upper } = metric("downtime_per_year");
   expect([lower < exact, exact < upper]).toEqual([true, true]);
 });
+
+test("the rule for a switch in each rack names the rack", () => {
+  const text = gathering()
+    .replace("domains: {", "domains: {tor: {kind: switch, per: rack}, ")
+    .replace("in: rack,", "in: rack, needs: tor,");
+  const { entries } = entriesOf(text);
+  expect(entries.map(({ cause }) => cause)).toContain("tor outage");
+  expect(new Set(entries.map(({ remedy }) => remedy.rule))).toEqual(new Set(["apart: rack"]));
+});
