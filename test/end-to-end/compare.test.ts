@@ -205,7 +205,7 @@ describe("quorate compare", () => {
   });
 
   it("forces the same failures in all variants, so that their common downtime cancels out", async () => {
-    const { stdout } = await compare(file(), "--method", "forced", "--out", "out", "-n", "8", "--json");
+    const { stdout } = await compare(file(), "--method", "forced", "--out", "out", "-n", "48", "--json");
     const { differences } = JSON.parse(stdout);
     const differenceOf = (variant: string) =>
       differences.find(

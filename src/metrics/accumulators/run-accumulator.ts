@@ -124,6 +124,8 @@ export interface ModelSummary
   readonly accounts?: readonly (readonly AccountEntry[])[];
   /** For a drill, returns whether nothing in it is random. */
   readonly isExact?: () => boolean;
+  /** Returns whether the placements age before the warm-up. */
+  readonly isAged?: () => boolean;
   /** Set if the run uses importance sampling. */
   readonly isForced?: true;
   /**
@@ -204,8 +206,8 @@ export function summarizeModel(
     ...(isScriptOnly(model) && { isExact: () => isDeterministicDrill(model) }),
     prescanned,
     exchangeable: exchangeableServiceSets(model),
-    // An aged placement may go on drifting, because the results describe its stated age.
-    driftScope: settlingOf(model) > 0 ? undefined : driftScopeOf(model),
+    isAged: () => settlingOf(model) > 0,
+    driftScope: driftScopeOf(model),
     unsettled: unsettledByService(model),
     tails: model.start.tails,
     regularChances: nonPoissonFailureChances(model),

@@ -7,7 +7,7 @@ import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts"
 
 /** Returns one warning for all such services, with the figures of the steepest rise. */
 export function driftWarnings(
-  model: Pick<ModelSummary, "services" | "causes" | "horizon">,
+  model: Pick<ModelSummary, "services" | "causes" | "horizon" | "isAged">,
   accumulators: readonly ServiceAccumulator[],
 ): Warning[] {
   const drifting = accumulators
@@ -16,7 +16,8 @@ export function driftWarnings(
       return drift === undefined ? [] : { ...drift, service: model.services[service].name };
     })
     .sort((a, b) => b.slope - a.slope);
-  if (drifting.length === 0) return [];
+  // An aged placement may go on drifting, because the results describe its stated age.
+  if (drifting.length === 0 || model.isAged?.()) return [];
   const [{ before, after, cause }] = drifting;
   const figures = {
     first_half_s: YEAR * before,

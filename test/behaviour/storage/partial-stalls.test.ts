@@ -47,6 +47,18 @@ test("the volumes of one datastore stall independently", () => {
   expect(Math.abs(downtimes.filter((seconds) => seconds > 7000).length / 400 - exact)).toBeLessThan(0.1);
 });
 
+test.each([
+  [3, 1],
+  [4, 1 / 2],
+])("among %i hosts, a volume of one object stalls at the chance %f that it is on both", (hosts, exact) => {
+  const downtimes = totals(
+    simulate(site(`${CEPH.slice(0, -1)}, monitors: none}`, hosts, PAIR, { disk: "4MiB" }), 600),
+    "downtime_s",
+  );
+  const share = downtimes.filter((seconds) => seconds > 7000).length / 600;
+  expect(Math.abs(share - exact)).toBeLessThanOrEqual(4 * Math.sqrt((exact * (1 - exact)) / 600));
+});
+
 test("a volume of unknown size always stalls", () => {
   const downtimes = totals(simulate(site(CEPH, 480, PAIR, { disk: "undescribed" }), 20), "downtime_s");
   expect(Math.min(...downtimes)).toBeGreaterThan(7000);

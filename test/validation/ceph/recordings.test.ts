@@ -20,7 +20,10 @@ function scenarioOf({ site: { domains, hosts }, ceph, disk, script }) {
     instances,
   };
   const services = { writes: { needs: "client" } };
-  return JSON.stringify({ horizon: "2h", only: "script", domains, clusters: { cloud }, services, script });
+  // The recorded client wrote to every placement group, like a volume whose size is only assumed.
+  const gaps = { "missing-disk-sizes": "accepted" };
+  const clusters = { cloud };
+  return JSON.stringify({ horizon: "2h", only: "script", gaps, domains, clusters, services, script });
 }
 
 function differenceOf(recording) {

@@ -7,10 +7,12 @@ const REPAIR = 24 * 3600;
 
 /**
  * The VM runs on a host that never fails. Its disk is so small that a rebuild takes no time, and with
- * `hasRoom` false, the disks of the storage hosts are full. `mtbf` is in years.
+ * `hasRoom` false, the disks of the storage hosts are full. Its size counts as assumed, so that it stalls
+ * whenever any data is blocked. `mtbf` is in years.
  */
 export function cephCluster({ hosts, hasRoom, mtbf = 20 }) {
   const text = `
+gaps: {missing-disk-sizes: accepted}
 domains: {room: {count: 3, failures: none}}
 clusters:
   c:

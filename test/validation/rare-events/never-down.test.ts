@@ -47,11 +47,11 @@ services: {s: {needs: 1 of h}, t: {needs: o}}`);
   expect(metric("downtime_per_year").upper).toBeLessThan(2 * exact);
 });
 
-test("an account covers nothing without the probes for lasting effects", () => {
+test("an account covers a service only under importance sampling, whose pilot probes for lasting effects", () => {
   const model = modelFor(SAFE, {});
   const plan = initialBranchPlan(forcibleFailureClasses(model), model);
-  expect(summarizeModel(model, plan, undefined, true).isCovered?.(0)).toBe(true);
-  expect(summarizeModel(model, plan).isCovered).toBeUndefined();
+  expect(summarizeModel(model, plan).isCovered?.(0)).toBe(true);
+  expect(summarizeModel(model).isCovered).toBeUndefined();
 });
 
 test("an account does not cover a service while an outage log is replayed", () => {

@@ -1,4 +1,6 @@
-/** The cautious downtime of a striped datastore follows its rebuilds only where the engine guarantees them. */
+/**
+ * The cautious downtime of a striped datastore follows its rebuilds only where the engine guarantees them.
+ */
 import { expect, test } from "vitest";
 import { failureSequencesOf } from "../../../src/engine/rare-events/evidence/failure-sequences.ts";
 import { sumBy } from "../../../src/statistics/sum.ts";
@@ -73,6 +75,7 @@ test.each([true, false])(
 
 /** Each site breaks an assumption of the simplest bound, at rates that plain years can measure. */
 const stressed = ({ hosts, mtbf, repair, data = "1MB", ceph = "", room = "none" }) => `
+gaps: {missing-disk-sizes: accepted}
 domains: {room: {count: 3, failures: ${room === "none" ? room : `{from: none, outage: {mtbf: 2y, repair: ${room}}}`}}}
 clusters:
   c:

@@ -5,7 +5,7 @@
 
 import { mix } from "../../../kernel/mix.ts";
 import { replicaCounts } from "../../../model/datastores.ts";
-import { exp } from "../../../statistics/numerics/elementary.ts";
+import { exp, log } from "../../../statistics/numerics/elementary.ts";
 import type { MechanismContext } from "../context.ts";
 import { expectedGroupsOn } from "./data-loss.ts";
 import { AVAILABLE_BY_REPLICA_COUNT, REPLICA_ABSENT, type StorageReplicaTracker } from "./replicas.ts";
@@ -25,7 +25,7 @@ export class PartialStalls {
   private readonly spread: Float64Array;
   /** The stream of each data set that has a volume of known size. */
   private readonly streams: readonly (number | undefined)[];
-  /** For each data set, the expected number of blocked groups, or Infinity if no volume is spared. */
+  /** For each data set, the result of `blockedGroups`, or Infinity if no volume is spared. */
   private readonly blocked: Float64Array;
   /** For each data set, the random word that chooses the volumes of its current stall. */
   private readonly salt: Int32Array;
@@ -38,7 +38,7 @@ export class PartialStalls {
 
   constructor(context: MechanismContext, replicas: StorageReplicaTracker) {
     const { model, state, engine } = context;
-    const { store, name, isStriped, instances, firstReplica, count } = replicas.sets;
+    const { store, name, isStriped, instances, count } = replicas.sets;
     this.context = context;
     this.replicas = replicas;
     this.spread = new Float64Array(model.instances.length).fill(Infinity);
@@ -46,8 +46,7 @@ export class PartialStalls {
     this.streams = store.map((datastore, set) => {
       const { placementGroupsPerHost, arbitration } = datastore;
       if (!placementGroupsPerHost || !isStriped[set] || arbitration?.needsBothSides) return undefined;
-      const hosts = firstReplica[set + 1] - firstReplica[set];
-      const groups = (placementGroupsPerHost * hosts) / replicaCounts(datastore).copies;
+      const groups = this.groupsOf(set);
       const sized = instances.items
         .subarray(instances.start[set], instances.start[set + 1])
         .filter((instance) => state.groupOf(instance).isDiskKnown);
@@ -102,7 +101,16 @@ export class PartialStalls {
     return luck < exp(-this.blocked[set] * this.spread[instance]);
   }
 
-  /** Counts the groups that have too few replicas to accept writes, or to be read. */
+  private groupsOf(set: number): number {
+    const { store, firstReplica } = this.replicas.sets;
+    const hosts = firstReplica[set + 1] - firstReplica[set];
+    return ((store[set].placementGroupsPerHost ?? 0) * hosts) / replicaCounts(store[set]).copies;
+  }
+
+  /**
+   * Returns minus the logarithm of the chance that every group can be read and written. While few groups are
+   * blocked, this is their expected number.
+   */
   private blockedGroups(set: number): number {
     const { replicas } = this;
     const { store, firstReplica, tolerance, fatalLosses } = replicas.sets;
@@ -114,9 +122,11 @@ export class PartialStalls {
       const hosts = hostsOf((replica) => replicas.state[replica] !== REPLICA_ABSENT && isLost(replica));
       return expectedGroupsOn(store[set], hosts, lost, out);
     };
-    return Math.max(
+    const expected = Math.max(
       groupsWith(tolerance[set] + 1, replicas.takesNoWrites),
       groupsWith(fatalLosses[set], replicas.isMissing),
     );
+    const groups = this.groupsOf(set);
+    return expected < groups ? -groups * log(1 - expected / groups) : Infinity;
   }
 }

@@ -10,6 +10,11 @@ import { branchingVariances } from "./plan-from-pilot.ts";
 /** The minimum number of replications from which the variance between replications is estimated. */
 const VARIANCE_REPLICATIONS_MIN = 12;
 /**
+ * In a round of fewer `replications`, the sample variance often exceeds that of the branches by chance. Only
+ * the excess over `standardErrors` then counts as variance between replications (assumption).
+ */
+const SHORT_ROUND = { replications: 24, standardErrors: 2 };
+/**
  * How many scale factors (1, 1/2 and so on down to 1/32) are tried when deciding whether importance sampling
  * should inject fewer failures than planned.
  */
@@ -40,16 +45,23 @@ export function branchFractionFrom(evidence: FractionEvidence): number {
   // fraction. The same applies to all statistics if the round is too small to measure any variance.
   const firstRecovery = STATISTICS_PER_SERVICE * round[0].services;
   const firstUnknown = round.length < VARIANCE_REPLICATIONS_MIN ? 0 : firstRecovery;
+  const allowance = allowanceForNoise(round.length);
   return bestBranchFraction(
     round,
     variances(evidence.used)
-      .map((predicted, statistic) => Math.max(predicted, realizedVariance(round, statistic)))
+      .map((predicted, statistic) => allowance * Math.max(predicted, realizedVariance(round, statistic)))
       .fill(Infinity, firstUnknown),
     variances(evidence.final),
     evidence.nominalEvents,
     evidence.branchEvents,
     evidence.fromPlacement,
   );
+}
+
+/** Returns the factor by which the sample variance of `count` replications may exceed the true one. */
+function allowanceForNoise(count: number): number {
+  const { replications, standardErrors } = SHORT_ROUND;
+  return count < replications ? 1 + standardErrors * Math.sqrt(2 / Math.max(1, count - 1)) : 1;
 }
 
 /**

@@ -96,9 +96,12 @@ test.each([
   ["Time to resolve (h)", "repair"],
   ["hours,incident", "repair"],
   ["Hours between outages", "lifetime"],
-  ["hours", "lifetime"],
 ])("a table with the header %s holds values of %s", (header, key) => {
   expect(readDurations(`${header}\n3`, {}, undefined).observed[0].key).toBe(key);
+});
+
+test("a table with the header hours is refused, because it may hold either kind of duration", () => {
+  expect(() => readDurations("hours\n3", {}, undefined)).toThrow(/--duration "hours".*--column "hours"/);
 });
 
 describe("the names of components", () => {

@@ -105,6 +105,12 @@ ciTest("every message in the source that suggests something has a case in advice
     ...DRIFTING,
     // study-answers.test.ts follows this remedy, which concerns the command line.
     toWarning({ code: "skipped-baseline", parts: ["today.yaml"] }),
+    // worst-placements.test.ts follows this remedy.
+    toWarning({
+      code: "unsampled-placement",
+      parts: ["db"],
+      figures: { needed: 1, rule: "apart: rack", instances: "prod/db" },
+    }),
   ];
   const sources = sourcesOfSuggestions();
   expect(sources.length).toBeGreaterThan(100);
