@@ -61,8 +61,9 @@ test("a sweep prefers the rule, and covers the long run of the pair without one"
   expect(points[0].verdict).not.toBe("met");
 });
 
-test("30 replications of the Magnum scenario cover the 577 s that a long run gave its workload", async () => {
-  const scenario = loadScenario(join(REPOSITORY, "scenarios", "management-plane-magnum.yaml"));
+test("30 replications of the Magnum scenario cover the 577 s that a long run gave its workload after ten years", async () => {
+  const path = join(REPOSITORY, "scenarios", "management-plane-magnum.yaml");
+  const scenario = loadScenario(path, { placementAge: "10y" });
   const { services } = await run(scenario, { ...OPTIONS, seed: "2", replications: 30 });
   const { lower, upper } = services.find(({ name }) => name === "a-workload").metrics.downtime_per_year;
   expect(lower).toBeLessThan(577);

@@ -53,6 +53,11 @@ test("thirty replications without a swap add a tenth of its harm, and the warnin
   );
 });
 
+test("a new site keeps the entry of a swap, which no single restart brings about", async () => {
+  const { run } = await runModel(`initialState: new\n${swap()}`);
+  expect(run.account.map(({ kind }) => kind)).toContain("worst-placement");
+});
+
 test("the entry closes once ten replications have the placement", async () => {
   const { run, metric } = await runModel(gathering().replace("300y", "6y"), { replications: 60 });
   expect(run.account.filter(({ kind }) => kind === "worst-placement")).toEqual([]);

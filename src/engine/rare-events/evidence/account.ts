@@ -6,6 +6,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import type { BranchPlan } from "../branching/branch-plan.ts";
+import { forcibleFailureClasses } from "../branching/sources/source-classes.ts";
 import { stepsUnderPlan } from "./background-steps.ts";
 import { type FailureSequence, failureSequencesOf } from "./failure-sequences.ts";
 import { type LastingEffect, lastingEffectsMissedByBranches, samplesOfEffect } from "./lasting-effects.ts";
@@ -75,7 +76,9 @@ export function accountsOf(model: Model, plan?: BranchPlan): AccountEntry[][] {
     accounts[model.services.findIndex(({ name }) => name === effect.service)]?.push(entryOfEffect(effect));
   // The prescan of a plain run forces each single failure.
   for (const sequence of failureSequencesOf(model))
-    if (plan !== undefined || sequence.kind !== "unforced-failure")
+    if (
+      plan === undefined ? sequence.kind !== "unforced-failure" : !isReachedByBranches(model, sequence, plan)
+    )
       accounts[sequence.service].push(entryOfSequence(model, sequence, plan));
   for (const { services, ...harm } of rareRolloutsOf(model, plan !== undefined))
     for (const service of services)
@@ -119,6 +122,15 @@ function searchPlacementEntries(model: Model): AccountEntry[][] {
     });
   }
   return accounts;
+}
+
+/**
+ * A new site has no past, so branches that run to the horizon sample the placements that restarts lead to.
+ */
+function isReachedByBranches(model: Model, { reachedBy }: FailureSequence, { lasting }: BranchPlan): boolean {
+  if (model.start.state !== "new" || model.warmUp > 0 || !reachedBy || !lasting) return false;
+  const classes = forcibleFailureClasses(model);
+  return reachedBy.some((sourceClass) => lasting.includes(classes[sourceClass]?.name));
 }
 
 function entryOfEffect(effect: LastingEffect): AccountEntry {

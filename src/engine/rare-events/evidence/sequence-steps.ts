@@ -57,6 +57,8 @@ export interface GroupSequence {
   /** For a worst placement, the failures per replication of one source, and the sources that already harm. */
   readonly sources?: { readonly failures: number; readonly harmful: number };
   readonly remedy?: PlacementRemedy;
+  /** For a worst placement that no rule hinders, the classes whose restarts can lead to it. */
+  readonly reachedBy?: readonly number[];
   /** The class of each step. */
   readonly classes: readonly number[];
 }

@@ -167,6 +167,7 @@ export class SingleEventFinder {
       failuresPerPlacement: most * failures,
       sources: { failures, harmful: already },
       remedy: remedyFor(model, worst),
+      ...(worst.isFree && { reachedBy: worst.movedBy }),
     };
     // A pod cannot migrate, and a common cause is no single process.
     const isPod = model.groups[model.instances[instances[0]].group].workload !== undefined;

@@ -44,6 +44,8 @@ export interface WorstPlacements {
   readonly isCrossed: boolean;
   /** Whether no rule hinders the moves, so that load balancing makes them as readily as any others. */
   readonly isFree: boolean;
+  /** The classes of the failures that take down hosts of these instances, and so may move them. */
+  readonly movedBy: readonly number[];
   /** Whether so many initial placements have such a source that any run samples its harm. */
   readonly isCommon: boolean;
   /** The number of sources in the class. */
@@ -109,7 +111,12 @@ export class WorstPlacementFinder {
     return [...new Set(movable.flat().map((instance) => state.clusterOf(instance)))].flatMap((cluster) => {
       const carriers = movable.map((all) => all.find((each) => state.clusterOf(each) === cluster) ?? NONE);
       const layer = this.layerOf(group, carriers);
-      return this.failures.of(cluster).flatMap((alike) => this.ofClass(group, layer, alike) ?? []);
+      const byClass = this.failures.of(cluster);
+      const movedBy = byClass.map(([{ sourceClass }]) => sourceClass);
+      return byClass.flatMap((alike) => {
+        const worst = this.ofClass(group, layer, alike);
+        return worst === undefined ? [] : { ...worst, movedBy };
+      });
     });
   }
 
@@ -130,7 +137,7 @@ export class WorstPlacementFinder {
     group: PlacedGroup,
     layer: Layer,
     alike: readonly HostFailure[],
-  ): WorstPlacements | undefined {
+  ): Omit<WorstPlacements, "movedBy"> | undefined {
     const { members, tolerance, rules } = layer;
     const breaches = alike.flatMap((failure) => this.breachBy(failure, layer) ?? []);
     if (breaches.length === 0) return undefined;
