@@ -40,8 +40,11 @@ services: {shop: {needs: 1 of web, objective: 99.9999%}}
 
 /** A swapped pair is down while either room is. */
 export const SWAPPED_SECONDS = (2 * 4 * 3600) / 15;
-/** 10,000 plain years had 23 swaps, and a pair swaps back at the same rate. */
-export const SWAP_DOWNTIME = (SWAPPED_SECONDS / 2) * (1 - Math.exp(-2 * 0.0023 * 5.5));
+/**
+ * 8,000 replications with `warmUp: 5y`, which neither ages nor bounds a placement, gave 14 s (11 to 19). No
+ * closed form applies, because a pair swaps back much faster than it swaps.
+ */
+export const SWAP_DOWNTIME = 14;
 
 /** A gathered pair waits 2 h for its restart whenever its rack fails. */
 export const GATHERED_SECONDS = (2 * 3600) / 300;
