@@ -1,7 +1,8 @@
 /** The public API: `import { loadScenario, run, compare, advise, size } from "quorate"`. */
 export type { Advice, AdvisedChange } from "./analysis/advise/advice.ts";
-export type { Difference } from "./analysis/compare/comparison.ts";
+export type { ComparisonRecommendation } from "./analysis/compare/choice.ts";
 export type { SizedDesign, Sizing } from "./analysis/size/sizing.ts";
+export type { Difference } from "./analysis/study/differences/difference.ts";
 export type { SweepRecommendation } from "./analysis/sweep/conclusions/recommendation.ts";
 export type { WhatIfAnswer, WhatIfCheck, WhatIfRoll, WhatIfTable } from "./analysis/whatif/answer.ts";
 export { type AdviseOptions, advise } from "./api/advise.ts";

@@ -1,7 +1,8 @@
 /** The `run` and `compare` functions of the public API. */
 
+import type { ComparisonRecommendation } from "../analysis/compare/choice.ts";
 import { reuseOrRunComparison } from "../analysis/compare/compare.ts";
-import type { Difference } from "../analysis/compare/comparison.ts";
+import type { Difference } from "../analysis/study/differences/difference.ts";
 import { studyWarnings } from "../analysis/study/warnings.ts";
 import type { Result } from "../metrics/estimates/result.ts";
 import { type Conclusion, conclusionsOfRuns } from "../report/views/compare/conclusion.ts";
@@ -67,6 +68,8 @@ export interface Comparison {
   readonly differences: readonly Difference[];
   /** For each service, which variant has significantly less downtime, if any. */
   readonly conclusions: readonly Conclusion[];
+  /** Which variant to build. Absent after an interruption, or if no service is in all variants. */
+  readonly recommendation?: ComparisonRecommendation;
   /** The warnings about the comparison as a whole. Each run has its own in `run.diagnostics`. */
   readonly warnings: readonly Warning[];
   /** True if `signal` stopped the comparison early. */
@@ -100,7 +103,7 @@ export async function compare(
   const variants = "name" in scenarios ? withVariants(scenarios) : scenarios;
   checkVariants(variants);
   const compiled = variants.map((variant) => variant.compiled());
-  const { runs, differences, interrupted, omittedInputs } = await reuseOrRunComparison(
+  const { runs, differences, recommendation, interrupted, omittedInputs } = await reuseOrRunComparison(
     compiled,
     resolveRunnerOptions(options, compiled),
   );
@@ -108,6 +111,7 @@ export async function compare(
     runs,
     differences,
     conclusions: conclusionsOfRuns(runs, differences),
+    recommendation,
     warnings: studyWarnings(runs, omittedInputs),
     interrupted,
   };

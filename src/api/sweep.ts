@@ -1,9 +1,9 @@
 /** The `sweep` function of the public API. */
 
-import type { Difference } from "../analysis/compare/comparison.ts";
+import type { TradeOff } from "../analysis/study/decision/decide.ts";
+import type { Difference } from "../analysis/study/differences/difference.ts";
 import type { SweepRecommendation } from "../analysis/sweep/conclusions/recommendation.ts";
 import type { SensitivityRow } from "../analysis/sweep/conclusions/sensitivity.ts";
-import type { TradeOff } from "../analysis/sweep/conclusions/trade-offs.ts";
 import { designMethodFromOptions } from "../analysis/sweep/designs/sampling-choice.ts";
 import { sweepStudyRows } from "../analysis/sweep/output/study-rows.ts";
 import { sweepRows } from "../analysis/sweep/output/tables.ts";

@@ -195,16 +195,16 @@ async function formatOutcome(
   if (!hasAnyVariantResult(outcome))
     return renderForStdout(interruptedRunDocument("Comparison", folder), options);
   const { severalRunsOutput } = await import("../report/views/compare/output.ts");
-  const { comparisonHeadline } = await import("../report/views/compare/headline.ts");
+  const { comparisonAnswer } = await import("../report/views/compare/headline.ts");
   const { reuseLinesOfRuns } = await import("../report/views/reuse.ts");
-  const { runs, differences, notRun, replaced, isReused } = outcome;
+  const { runs, differences, recommendation, notRun, replaced, isReused } = outcome;
   const finished = runs.map((result) => ({
     result,
     replaced,
     isReused,
     folder: join(folder, variantFolderName(result.run.scenario.name)),
   }));
-  const several = { title: comparisonHeadline(outcome), finished, differences, notRun, folder };
+  const several = { ...comparisonAnswer(outcome), finished, differences, recommendation, notRun, folder };
   return renderForStdout(
     severalRunsOutput(
       several,

@@ -117,12 +117,15 @@ async function runDocument(run: RunReportData): Promise<Document> {
   };
 }
 
-async function severalDocument({ runs, differences }: SeveralRuns, folder: string): Promise<Document> {
+async function severalDocument(
+  { runs, differences, recommendation }: SeveralRuns,
+  folder: string,
+): Promise<Document> {
   const variants: RunReportWithCommands[] = [];
   for (const run of runs) variants.push(await withTimeline(run, replayAndExplainCommands(run, folder)));
   return comparisonDocument(
     variants,
-    differences,
+    { differences, recommendation },
     commandsForSeveralRuns(runs, folder, differences !== undefined),
   );
 }

@@ -24,6 +24,7 @@ import {
   YEARLY_DOWNTIME_TABLE,
 } from "../tables/tables.ts";
 import { YEAR } from "../text/units.ts";
+import { type DesignOverload, findFirstOverload } from "../warnings/overload/overload.ts";
 import { examinedPlacementCount } from "../warnings/single-points/fatal-losses.ts";
 import { Evaluation, type EvaluationControls } from "./evaluation/evaluation.ts";
 import { manifestOfEvaluation, runAccumulatorFor } from "./evaluation/run-result.ts";
@@ -205,6 +206,14 @@ export class ActiveRun extends Evaluation<RunAccumulator> {
         (runner) => runner.record(request),
         () => recordSamplePathOnCurrentThread(request),
       );
+  }
+
+  /** Checks whether `services` can carry their load after the failures that they must survive. */
+  overloadOf(services: readonly number[]): Promise<DesignOverload | undefined> {
+    return this.#onThread(
+      (runner) => runner.overload(services),
+      () => findFirstOverload(this.#run.model, services),
+    );
   }
 
   /** Discards the unfinished tables. */

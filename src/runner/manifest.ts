@@ -81,6 +81,11 @@ export function runManifest(
     ...(model.isMetricsOnly && { metrics_only: true }),
     interrupted,
     objectives: services.flatMap(objectivesOf),
+    ...(services.some(({ guessed }) => guessed) && {
+      assumed_component_downtime: services.flatMap(({ name, guessed }) =>
+        guessed ? { service: name, ...guessed } : [],
+      ),
+    }),
     account: accountRowsOf(accumulator),
     ...(cost !== undefined && { cost: costOf(cost) }),
     ...(unknowns !== undefined && { unknowns: [...unknowns.inputs] }),

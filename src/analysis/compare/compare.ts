@@ -27,12 +27,17 @@ import { readRows } from "../../storage/read-rows.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { DIFFERENCES_TABLE } from "../../tables/tables.ts";
 import { designsOfScenarios } from "../study/designs-table.ts";
+import type { Difference } from "../study/differences/difference.ts";
 import { writeStudyTables } from "../study/tables.ts";
-import { compareVariants, type Difference, servicesWithUnseenFailures } from "./comparison.ts";
+import { type ComparisonRecommendation, recommendVariant } from "./choice.ts";
+import { compareVariants, servicesWithUnseenFailures } from "./comparison.ts";
+import { readRecommendation } from "./stored-choice.ts";
 
 export interface ComparisonSetup extends MultiRunOptions {
   /** For each service that a variant renamed, maps the new name to the name in the baseline. */
   readonly formerNames?: ReadonlyMap<string, string>;
+  /** Set if the variants are versions of one design, between which there is nothing to choose. */
+  readonly areVersions?: true;
 }
 
 export interface CompareOutcome {
@@ -41,6 +46,7 @@ export interface CompareOutcome {
   /** The names of the variants that were not run because of an interruption. */
   readonly notRun: readonly string[];
   readonly differences: readonly Difference[];
+  readonly recommendation?: ComparisonRecommendation;
   readonly interrupted: boolean;
   /** Whether this comparison replaced an earlier one in the results folder. */
   readonly replaced: boolean;
@@ -71,10 +77,15 @@ export async function readComparison(
   const runs: Result[] = [];
   for (const { model } of variants)
     runs.push((await readRunResult(verifiedVariantFolder(folder, variantFolderName(model.name)))).result);
+  const differences = await readRows(
+    verifiedResultFilePath(folder, DIFFERENCES_TABLE.file),
+    DIFFERENCES_TABLE,
+  );
   return {
     runs,
     notRun: [],
-    differences: await readRows(verifiedResultFilePath(folder, DIFFERENCES_TABLE.file), DIFFERENCES_TABLE),
+    differences,
+    recommendation: readRecommendation(folder, runs, differences),
     interrupted: false,
     replaced: false,
     isReused: true,
@@ -103,11 +114,20 @@ export async function runVariantComparison(
     const write = (i: number): Promise<FinishedRun> =>
       started[i].write(servicesWithUnseenFailures(differences, models[i].name));
     const finished = await forEachDesign([...started.keys()], { workers: options.workers }, write);
+    const simulated = finished.map((run, i) => ({
+      ...run,
+      model: models[i],
+      overloadOf: (services: readonly number[]) => started[i].overloadOf(services),
+    }));
+    const interrupted = options.signal?.aborted ?? false;
+    const recommendation =
+      options.areVersions || interrupted ? undefined : await recommendVariant(simulated, options);
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
       notRun: variants.slice(finished.length).map(({ model }) => model.name),
       differences,
-      interrupted: options.signal?.aborted ?? false,
+      recommendation,
+      interrupted,
       replaced: job?.replaces ?? false,
     };
     if (folder !== undefined && hasAnyVariantResult(outcome)) {
@@ -177,6 +197,7 @@ async function writeComparison(
     confidence: options.confidence,
     replications: { asked: first?.run.replications.asked ?? 0, finished: leastFinished(runs) },
     interrupted: outcome.interrupted,
+    recommendation: outcome.recommendation,
     tables: { [DIFFERENCES_TABLE.file]: differences.length, ...counts },
   });
   return designs.omitted;

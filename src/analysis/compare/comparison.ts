@@ -12,9 +12,8 @@ import { sampleErrorsWithSiteFactor } from "../../scenario/uncertainty/assumed-e
 import { momentsOf } from "../../statistics/moments.ts";
 import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { NO_PARAMETER_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
-import type { RowOf } from "../../tables/table.ts";
-import type { DIFFERENCES_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
+import { SOFTWARE_TOLERANCE } from "../study/decision/thresholds.ts";
 import {
   COMPARED_DATA_LOSS_METRICS,
   COMPARED_PLATFORM_METRICS,
@@ -22,7 +21,8 @@ import {
   type ComparedMetric,
   hasMaterialSoftwareDowntime,
   sloWindowBreachShares,
-} from "./compared-metrics.ts";
+} from "../study/differences/compared-metrics.ts";
+import { ALL_SERVICES, type Difference } from "../study/differences/difference.ts";
 import {
   type ComparedQuantity,
   differenceOfSamples,
@@ -30,16 +30,10 @@ import {
   serviceMetricSample,
   totalCostSample,
   type VariantSample,
-} from "./paired-samples.ts";
-import { unsharedPricedServices, withoutPricesOf } from "./shared-prices.ts";
-import { unseenFailureBounds } from "./unseen-differences.ts";
+} from "../study/differences/paired-samples.ts";
+import { unsharedPricedServices, withoutPricesOf } from "../study/differences/shared-prices.ts";
+import { unseenFailureBounds } from "../study/differences/unseen-differences.ts";
 import { type VariantModelDifferences, variantModelDifferences } from "./variant-changes.ts";
-
-/** The difference in one service metric: its value in `variant` minus its value in the variant `than`. */
-export type Difference = RowOf<typeof DIFFERENCES_TABLE>;
-
-/** The value of the column `service` in differences that concern the whole site. */
-export const ALL_SERVICES = "all services";
 
 /**
  * Compares every pair of variants, the later against the earlier, for each service that both have. For one
@@ -177,12 +171,6 @@ function serviceDifferences(
       : [],
   };
 }
-
-/**
- * The downtime caused by software counts as the same in two variants if it differs by at most this share of
- * the service's total downtime.
- */
-const SOFTWARE_TOLERANCE = 0.05;
 
 /**
  * Returns whether the difference in `infrastructure` downtime accounts for the difference in `total`

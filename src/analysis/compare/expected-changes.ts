@@ -12,8 +12,8 @@ import {
 } from "../../statistics/uncertainty/parameter-samples.ts";
 import { meansAndNoiseBySample } from "../../statistics/uncertainty/shrunken-means.ts";
 import { DURATION_UNIT_SCALE, formatRoughValue } from "../../text/format/rough.ts";
-import { ALL_SERVICES, type Difference } from "./comparison.ts";
-import { replicationPairingOf, verdictOfDifference } from "./paired-samples.ts";
+import { ALL_SERVICES, type Difference } from "../study/differences/difference.ts";
+import { replicationPairingOf, verdictOfDifference } from "../study/differences/paired-samples.ts";
 
 /**
  * Returns the per-service rows of `differences`, with confidence intervals for the expected change. A

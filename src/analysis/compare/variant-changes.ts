@@ -3,6 +3,7 @@
 import { hasSameSoftwareExposure, softwareExposureFinder } from "../../model/causes/software.ts";
 import { isRebalanced } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
+import { siteOf } from "../study/design-summary.ts";
 
 export interface VariantModelDifferences {
   /**
@@ -39,9 +40,4 @@ export function variantModelDifferences(models: readonly Model[]): VariantModelD
     changesRebalancing,
     isSameSite: (a, b) => sites.get(a) === sites.get(b),
   };
-}
-
-/** Returns, as text, everything that `model` simulates except for its rebalancing. */
-function siteOf({ name, title, cost, unknowns, clusters, ...site }: Model): string {
-  return JSON.stringify([site, unknowns?.inputs, clusters.map(({ rebalancing, ...cluster }) => cluster)]);
 }

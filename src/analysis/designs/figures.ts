@@ -20,7 +20,7 @@ import {
   type UnseenFailureBounds,
   unseenFailureCostBounds,
   unseenFailureMargins,
-} from "../compare/unseen-differences.ts";
+} from "../study/differences/unseen-differences.ts";
 import type { DesignEvaluation } from "./design-evaluation.ts";
 import { isOverErrorBudget, sloStatusesOf } from "./slo-status.ts";
 import type { TargetServices } from "./targets.ts";

@@ -6,8 +6,8 @@ import type { RegressionGateRequest } from "../../runner/checkpoints/request.ts"
 import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { gainedSinglePoints } from "../../warnings/single-points/gained-single-points.ts";
-import type { Difference } from "../compare/comparison.ts";
 import { describeDowntimeRegressions, isDowntimeDifference } from "../compare/expected-changes.ts";
+import type { Difference } from "../study/differences/difference.ts";
 import type { ServiceMatch } from "./matching.ts";
 
 /**

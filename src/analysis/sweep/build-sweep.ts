@@ -6,7 +6,7 @@ import { compile } from "../../scenario/compile/compile.ts";
 import { TRANSLATE_KEY } from "../../scenario/translation/translate.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
-import { judgedServiceNames } from "./designs/candidates.ts";
+import { judgedServiceNames } from "../study/design-summary.ts";
 import {
   createDesignMatrix,
   type DesignGenerationMethod,

@@ -8,12 +8,12 @@ import type { RunScenario } from "../../runner/stored/described-scenario.ts";
 import type { ResolvedScenario } from "../../scenario/index.ts";
 import type { ResultsOverwritePolicy } from "../../storage/ownership/result-files.ts";
 import type { DesignOverload } from "../../warnings/overload/overload.ts";
-import type { Difference } from "../compare/comparison.ts";
+import type { TradeOff } from "../study/decision/decide.ts";
 import type { VaryingInput } from "../study/design-inputs.ts";
+import type { DesignSummary } from "../study/design-summary.ts";
+import type { Difference } from "../study/differences/difference.ts";
 import type { SweepRecommendation } from "./conclusions/recommendation.ts";
 import type { SensitivityRow } from "./conclusions/sensitivity.ts";
-import type { TradeOff } from "./conclusions/trade-offs.ts";
-import type { SweepDesignSummary } from "./designs/candidates.ts";
 import type { DesignMatrix, DesignPoint } from "./designs/design.ts";
 import type { DesignChanges } from "./designs/reference-designs.ts";
 import type { SweepParameter } from "./parameters/parameter.ts";
@@ -48,7 +48,7 @@ export interface ValidatedSweep {
    */
   readonly values: readonly DesignPoint[];
   /** The services, SLOs and cost of each design point. */
-  readonly candidates: readonly SweepDesignSummary[];
+  readonly candidates: readonly DesignSummary[];
   /** The `modelStructureKey` of each design point. */
   readonly structures: readonly string[];
   /** The inputs whose effective values differ between the design points. */

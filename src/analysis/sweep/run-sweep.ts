@@ -9,7 +9,6 @@ import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { YEAR } from "../../text/units.ts";
 import { listsEveryDesign } from "./conclusions/recommendation.ts";
 import { type SensitivityRow, sensitivityOf } from "./conclusions/sensitivity.ts";
-import { tradeOffsOf } from "./conclusions/trade-offs.ts";
 import { sweepRandom } from "./designs/random.ts";
 import {
   hasSweepResult,
@@ -52,8 +51,8 @@ export async function runSweep(
         candidate: sweep.candidates[number],
       }),
     );
-    const { overloaded, recommendation } =
-      choice === undefined ? await evaluator.recommend(points) : { overloaded: excluded };
+    const { overloaded, recommendation, tradeOffs } =
+      choice === undefined ? await evaluator.recommend(points) : { overloaded: excluded, tradeOffs: [] };
     await pool.close();
     const differences = listsEveryDesign(sweep.design.method.kind)
       ? sweepDifferences(points, options.confidence)
@@ -74,7 +73,7 @@ export async function runSweep(
       differences,
       choice,
       recommendation,
-      tradeOffs: recommendation && differences ? tradeOffsOf(points, recommendation, options.confidence) : [],
+      tradeOffs,
       overloaded,
       interrupted: options.signal?.aborted ?? false,
       replaced: job.replaces,

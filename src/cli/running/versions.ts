@@ -32,6 +32,7 @@ export async function simulateScenarioVersions(
   const outcome = await withProgress(controls.quiet, (show) =>
     runVariantComparison(variants, {
       ...options,
+      areVersions: true,
       signal: interrupt.signal,
       onProgress: (progress, i) => show(progress, `${variants[i].model.name}: `),
     }),

@@ -187,6 +187,11 @@ export function summarizeModel(
   plan?: BranchPlan,
   prescanned?: readonly PrescannedOutage[],
 ): ModelSummary {
+  let uses: readonly AssumedComponentUse[] | undefined;
+  const findUses = (): readonly AssumedComponentUse[] => {
+    uses ??= assumedComponentUses(model);
+    return uses;
+  };
   let covered: readonly number[] | undefined;
   const isCovered = (service: number): boolean => {
     covered ??= servicesCoveredByAccount(model);
@@ -226,7 +231,7 @@ export function summarizeModel(
     ...(model.isMetricsOnly ? { isMetricsOnly: true } : { assumptions: model.assumptions }),
     ...(model.assumedRecoveries && { createSavings: () => new RecoverySavingsAccumulator(model) }),
     ...(model.assumedPauses && { assumedPauseOf: (service: number) => assumedPauseOf(model, service) }),
-    ...(model.assumedComponents && { assumedComponentUses: () => assumedComponentUses(model) }),
+    ...(model.assumedComponents && { assumedComponentUses: findUses }),
     restartingClusters: restartingClusters(model),
     ...(model.rules.length > 0 && {
       rules: { list: model.rules, observed: model.horizon - model.warmUp },

@@ -2,6 +2,7 @@
  * Warns if a service's downtime depends largely on a rebalancer, or on a component, a pause or a manual
  * recovery that the model assumes by default.
  */
+
 import { hasObjective } from "../../model/services.ts";
 import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { sum } from "../../statistics/sum.ts";
@@ -9,6 +10,7 @@ import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
+import { GUESSED_SHARE_MIN } from "./guessed-downtime.ts";
 
 /** The share of a service's downtime that rebalancing must exceed to trigger a warning. */
 const REBALANCER_SHARE_MIN = 0.5;
@@ -20,9 +22,6 @@ const SAVED_SHARE_MIN = 0.1;
 
 /** The share of a service's downtime above which pauses and stops of the storage get a warning. */
 const PAUSE_SHARE_MIN = 1 / 3;
-
-/** The share of a service's downtime above which an assumed component gets a warning. */
-const COMPONENT_SHARE_MIN = 0.1;
 
 type AttributedRun = Pick<RunAccumulator, "model" | "attributed" | "savings" | "replications">;
 
@@ -59,7 +58,7 @@ function assumedComponentWarnings(run: AttributedRun): Warning[] {
       const { byPart, downtimes } = attributed[service];
       const seconds = sum(stoppedBy.map((part) => byPart.get(part) ?? 0));
       const share = Math.min(1, seconds / sum(downtimes.values()));
-      const isLarge = share > COMPONENT_SHARE_MIN && isAboveFloor(run, seconds);
+      const isLarge = share > GUESSED_SHARE_MIN && isAboveFloor(run, seconds);
       return isLarge && isNeededBy(service) ? { service, share } : [];
     });
     if (harmed.length === 0) return [];

@@ -31,6 +31,7 @@ import { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
 import { rootCauseRowsOf } from "./causes.ts";
 import { estimateChanges } from "./changes.ts";
 import { cutSetsFor } from "./cut-sets.ts";
+import { guessedDowntimeOf } from "./guessed-downtime.ts";
 import { componentImportanceRows } from "./importance.ts";
 import { estimateQuorums, sourceOfAllQuorums } from "./quorums.ts";
 import type { RunEstimates, ServiceEstimates, ServiceResult, ServiceSetResult } from "./result.ts";
@@ -129,7 +130,9 @@ function serviceResult(
   const { model, services, attributed, uncertainty } = accumulator;
   const replications = countNonZero(services[service].downtimeShares.values());
   const source = { attributed: attributed[service], replications, names: model, confidence, uncertainty };
+  const guessed = guessedDowntimeOf(accumulator, service);
   return {
+    ...(guessed && { guessed }),
     ...estimateService(model.services[service], services[service], unavailability, confidence, {
       byInfrastructure: unavailabilityFromInfrastructure(accumulator, service, unavailability),
       assumptions: estimateAssumptionEffects(accumulator, service, unavailability, confidence),

@@ -171,6 +171,10 @@ export const RUN_MANIFEST_SCHEMA = z.object({
       reason: z.string().optional(),
     }),
   ),
+  /** The downtime that rests on assumed components, for the services that have any. Stored since 0.12.0. */
+  assumed_component_downtime: z
+    .array(z.object({ service: z.string(), setting: z.string(), downtime_s_per_year: z.number() }))
+    .optional(),
   /** The entries that widen an interval. Releases before 0.9.0 did not store this field. */
   account: z.array(ACCOUNT_ROW).optional(),
   cost: COST.optional(),

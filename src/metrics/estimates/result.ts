@@ -73,6 +73,14 @@ export interface ServiceEstimates {
    * input parameter.
    */
   readonly each: MetricFamilyValuesOf<typeof SERVICE_METRIC_FAMILIES>;
+  readonly guessed?: GuessedDowntime;
+}
+
+/** The downtime of a service from the failures that stop assumed components, such as an array. */
+export interface GuessedDowntime {
+  /** The key that describes the component with the most downtime. */
+  readonly setting: string;
+  readonly downtime_s_per_year: number;
 }
 
 /**

@@ -7,11 +7,10 @@ import { variantFolderName } from "../../storage/folder/variant-folder.ts";
 import { version } from "../../version.ts";
 import { conclusionsOfRuns } from "../views/compare/conclusion.ts";
 import { rebalancingRecommendationText } from "../views/compare/rebalancing.ts";
-import { rebalancingRecommendations } from "../views/compare/recommendation.ts";
 import { precisionShortfallJson, runJson } from "./run.ts";
 
 export function compareJson(outcome: CompareOutcome, folder: string): Record<string, unknown> {
-  const { runs, notRun, differences, interrupted } = outcome;
+  const { runs, notRun, differences, recommendation, interrupted } = outcome;
   const [first] = runs;
   return {
     ...leadingManifestFields(version()),
@@ -21,7 +20,8 @@ export function compareJson(outcome: CompareOutcome, folder: string): Record<str
     interrupted,
     ...precisionShortfallJson(runs, folder),
     conclusions: conclusionsOfRuns(runs, differences),
-    rebalancing: rebalancingRecommendations(outcome).map((advice) => ({
+    recommendation: recommendation ?? null,
+    rebalancing: (recommendation?.rebalancing ?? []).map((advice) => ({
       ...advice,
       sentence: rebalancingRecommendationText(advice, outcome),
     })),

@@ -3,11 +3,8 @@
  * design's results and each parameter's sensitivity.
  */
 
-import {
-  costsDiffer,
-  designVerdictOf,
-  isReferenceDesign,
-} from "../../analysis/sweep/conclusions/recommendation.ts";
+import { costsDiffer, designVerdictOf } from "../../analysis/study/decision/design.ts";
+import { isReferenceDesign } from "../../analysis/sweep/conclusions/recommendation.ts";
 import type { DesignResult, SweepReportData, SweepTableRows } from "../read/sweep.ts";
 import { sweepAnswerOf } from "../views/sweep/answer.ts";
 import { parameterFindingSentences } from "../views/sweep/finding.ts";
@@ -62,7 +59,9 @@ export function sweepConclusionJson(data: SweepReportData): SweepConclusionJson 
 
 function cheapestDesignOf(data: SweepReportData): number | null {
   const { designs, run } = data;
-  if (!costsDiffer(designs)) return null;
+  const cases = run.recommendation?.cases ?? [];
+  if (!costsDiffer(designs) || cases.some(({ guess }) => guess)) return null;
+  if (run.recommendation?.criterion === "cost" && cases.length === 1) return cases[0].best;
   const overloaded = new Set(run.overloaded?.map(({ point }) => point));
   const qualifies = (design: DesignResult): boolean =>
     design.cost !== undefined &&

@@ -1,10 +1,12 @@
-/** Derives what the sweeps of releases before 0.8.0 did not store. */
+/** Derives what the sweeps of earlier releases did not store. */
 
-import type { RankedDesign } from "../../analysis/sweep/conclusions/ranked-design.ts";
+import { chosenDesignsOf } from "../../analysis/study/decision/decide.ts";
+import type { Evidence } from "../../analysis/study/decision/evidence.ts";
 import {
   recommendDesigns,
   type SweepRecommendation,
 } from "../../analysis/sweep/conclusions/recommendation.ts";
+import type { SweptDesign } from "../../analysis/sweep/conclusions/swept-design.ts";
 import { modelOfStoredDesign } from "../../analysis/sweep/designs/stored-design.ts";
 import type { SweepManifest } from "../../analysis/sweep/output/manifest.ts";
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
@@ -19,13 +21,14 @@ export function isStoredDrill(folder: string, request: StoredRequest | undefined
 /** Ranks designs without their replications. They tie if the sweep says so, or if their intervals overlap. */
 export function recommendationFromIntervals(
   run: SweepManifest,
-  designs: readonly RankedDesign[],
+  designs: readonly SweptDesign[],
 ): SweepRecommendation | undefined {
   if (run.selection !== undefined || designs.length === 0) return undefined;
-  const isTied = (best: RankedDesign, rival: RankedDesign, service: number): boolean => {
-    const stored = run.ties?.[service].designs;
-    if (stored?.[0] === best.number) return stored.includes(rival.number);
-    return rival.services[service].downtime.lower <= best.services[service].downtime.upper;
+  const differenceOf: Evidence["differenceOf"] = (earlier, later, { metric, subject }) => {
+    const stored = run.ties?.find(({ service }) => service === subject)?.designs;
+    if (metric !== "downtime_per_year" || stored?.[0] !== earlier) return undefined;
+    const verdict = stored.includes(later) ? "undecided" : "worse";
+    return { estimate: Number.NaN, lower: Number.NaN, upper: Number.NaN, verdict };
   };
   return recommendDesigns({
     parameters: run.parameters,
@@ -33,6 +36,26 @@ export function recommendationFromIntervals(
     services: run.services,
     designs,
     overloaded: new Set(run.overloaded?.map(({ point }) => point)),
-    tiedWith: (best, rivals, by) => rivals.filter((rival) => by === "total_cost" || isTied(best, rival, by)),
+    evidence: { differenceOf },
   });
+}
+
+/** The first engine whose sweeps break their ties. */
+const DECIDING_ENGINE = 197;
+
+/** Returns the stored recommendation. Before 0.12.0, only `trade_offs` said what its tied designs trade. */
+export function recommendationWithTrades({
+  recommendation,
+  trade_offs = [],
+  engine,
+}: SweepManifest): SweepRecommendation | undefined {
+  if (recommendation === undefined || (engine ?? 0) >= DECIDING_ENGINE) return recommendation;
+  const cases = recommendation.cases.map((each) => {
+    const chosen = chosenDesignsOf(each);
+    const trade = (trade_offs.find(({ designs }) => designs.includes(chosen[0]))?.figures ?? [])
+      .map((figure) => ({ ...figure, lowest: figure.lowest.filter((design) => chosen.includes(design)) }))
+      .filter(({ lowest }) => lowest.length > 0 && lowest.length < chosen.length);
+    return trade.length > 0 ? { ...each, trade } : each;
+  });
+  return { ...recommendation, cases };
 }

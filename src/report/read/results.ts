@@ -1,6 +1,9 @@
 /** Reads a results folder, which holds one run or several, into the data for its HTML report. */
+
 import { join } from "node:path";
-import type { Difference } from "../../analysis/compare/comparison.ts";
+import type { ComparisonRecommendation } from "../../analysis/compare/choice.ts";
+import { readRecommendation } from "../../analysis/compare/stored-choice.ts";
+import type { Difference } from "../../analysis/study/differences/difference.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import { verifiedResultFilePath, verifiedVariantFolder } from "../../storage/folder/checksums.ts";
@@ -16,6 +19,7 @@ export interface SeveralRuns {
   readonly runs: readonly RunReportData[];
   /** The paired differences, or undefined if the runs were not simulated as a comparison. */
   readonly differences: readonly Difference[] | undefined;
+  readonly recommendation?: ComparisonRecommendation;
 }
 
 export type ReportableResults = { readonly kind: "run"; readonly run: RunReportData } | SeveralRuns;
@@ -35,7 +39,9 @@ export async function readResultsForReport(folder: string): Promise<ReportableRe
     found.kind === "comparison"
       ? await readRows(verifiedResultFilePath(folder, DIFFERENCES_TABLE.file), DIFFERENCES_TABLE)
       : undefined;
-  return { kind: "several", runs, differences };
+  const results = runs.map(({ result }) => result);
+  const recommendation = differences && readRecommendation(folder, results, differences);
+  return { kind: "several", runs, differences, recommendation };
 }
 
 /** Returns the manifest of the run in `runFolder`. Throws a ResultsError for any other folder. */

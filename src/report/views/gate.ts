@@ -1,7 +1,7 @@
 /** The output of `quorate compare --against`. */
 
-import type { Difference } from "../../analysis/compare/comparison.ts";
 import type { ServiceMatch } from "../../analysis/gate/matching.ts";
+import type { Difference } from "../../analysis/study/differences/difference.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { RegressionGateRequest } from "../../runner/checkpoints/request.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";

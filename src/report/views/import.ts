@@ -1,5 +1,5 @@
 /** The output of `quorate import`: what was written and, after an earlier import, what changed. */
-import type { Difference } from "../../analysis/compare/comparison.ts";
+import type { Difference } from "../../analysis/study/differences/difference.ts";
 import type { Estate } from "../../import/write/estate.ts";
 import { formatDurationChange } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";

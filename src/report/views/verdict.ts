@@ -2,6 +2,7 @@
 
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import { overallVerdict, type SloWithVerdict } from "../../metrics/definitions/service/thresholds.ts";
+import { isMissedByGuess } from "../../metrics/estimates/guessed-downtime.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import {
   hasReversibleVerdict,
@@ -216,10 +217,19 @@ export function metSloBreachFrequencyLines(
 
 function verdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates = true): TextLine {
   const { text, tone } = plainVerdictLine(service, slo, hasRates);
+  if (isMissedByGuess(service, slo)) return { text: text + missedByGuessText([service]), tone };
   return {
     text: hasRates && isVerdictReversible(service, slo) ? `${text} Assumed values could reverse this.` : text,
     tone: isMetButBreachedInMostYears(service, slo) ? "warn" : tone,
   };
+}
+
+/** Returns a sentence to append to the verdict on `services`, if a guess decides that one misses an SLO. */
+export function missedByGuessText(services: readonly ServiceEstimates[]): string {
+  const service = services.find((each) => each.thresholds.some((slo) => isMissedByGuess(each, slo)));
+  if (service?.guessed === undefined) return "";
+  const scope = services.length > 1 ? ` for ${service.name}` : "";
+  return ` An assumed component decides this${scope}; set \`${service.guessed.setting}\`.`;
 }
 
 /** Words the verdict on one SLO, with the figures that support it. */

@@ -63,7 +63,11 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
       );
     }
     const each = collectMetricFamilyValues(SERVICE_METRIC_FAMILIES, (family) => metrics.each(name, family));
+    const guessed = run.assumed_component_downtime?.find((row) => row.service === name);
     return {
+      ...(guessed && {
+        guessed: { setting: guessed.setting, downtime_s_per_year: guessed.downtime_s_per_year },
+      }),
       name,
       observed: run.horizon_s - run.warm_up_s,
       objective: availabilitySloWithVerdict(service, values.availability),

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Difference } from "../../../src/analysis/compare/comparison.ts";
+import type { Difference } from "../../../src/analysis/study/differences/difference.ts";
 import { contentSecurityHash, readBundle } from "../../../src/report/bundles.ts";
 import { type Blocks, withNoBreakSpaces } from "../../../src/report/document/document.ts";
 import { renderHtml } from "../../../src/report/document/html.tsx";

@@ -8,13 +8,13 @@
  */
 import { exp, log } from "../../../statistics/numerics/elementary.ts";
 import { YEAR } from "../../../text/units.ts";
-import type { RankedDesign } from "./ranked-design.ts";
+import type { SweptDesign } from "./swept-design.ts";
 
 /** The designs of one choice at the two values. */
-export type ChoiceLine = readonly [RankedDesign, RankedDesign];
+export type ChoiceLine = readonly [SweptDesign, SweptDesign];
 
 /** Returns the figure by which designs are ranked, or Infinity for a design that cannot be chosen. */
-export type ScoreOf = (design: RankedDesign) => number;
+export type ScoreOf = (design: SweptDesign) => number;
 
 type Ends = readonly [number, number];
 type Span = readonly [from: number, to: number];
@@ -67,7 +67,7 @@ function interpolate([from, to]: Ends, rates: Ends, position: number): number {
 }
 
 /** Returns the first design of `line` with the estimates that it would have at `position`. */
-function designAt([from, to]: ChoiceLine, rates: Ends, position: number): RankedDesign {
+function designAt([from, to]: ChoiceLine, rates: Ends, position: number): SweptDesign {
   const services = from.services.map((service, i) => {
     const estimate = interpolate(
       [service.downtime.estimate, to.services[i].downtime.estimate],
@@ -78,8 +78,7 @@ function designAt([from, to]: ChoiceLine, rates: Ends, position: number): Ranked
   });
   const cost =
     from.cost === undefined ? undefined : from.cost + position * ((to.cost ?? from.cost) - from.cost);
-  const outageCostOf = ({ totalCost, cost = 0 }: RankedDesign): number =>
-    (totalCost?.estimate ?? cost) - cost;
+  const outageCostOf = ({ totalCost, cost = 0 }: SweptDesign): number => (totalCost?.estimate ?? cost) - cost;
   const total = (cost ?? 0) + interpolate([outageCostOf(from), outageCostOf(to)], rates, position);
   return { ...from, services, cost, totalCost: from.totalCost && { ...from.totalCost, estimate: total } };
 }

@@ -4,7 +4,7 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { parseQuantityText } from "../../study/design-inputs.ts";
 import { rateScaleOf } from "../parameters/rates.ts";
 import { breakEvenPosition, type ChoiceLine, type ScoreOf } from "./break-even.ts";
-import type { RankedDesign } from "./ranked-design.ts";
+import type { SweptDesign } from "./swept-design.ts";
 
 export interface ChoiceChange {
   readonly condition: string;
@@ -72,7 +72,7 @@ export function choiceRangesOf(cases: readonly Case[], condition: number, leads:
 /** Follows each condition while the others are held fixed. */
 export function choiceChangesOf(
   cases: readonly Case[],
-  designs: readonly RankedDesign[],
+  designs: readonly SweptDesign[],
   conditions: readonly number[],
   parameters: readonly { readonly name: string; readonly paths: readonly string[] }[],
   scoreOf: ScoreOf,

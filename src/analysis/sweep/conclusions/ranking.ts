@@ -1,104 +1,80 @@
-/** Ranks the simulated designs of a sweep, with paired tests for ties. */
+/** Decides among the simulated designs of a sweep, with paired tests for ties. */
 
-import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
-import type { Interval } from "../../../statistics/interval.ts";
-import { isUnkeptInterval } from "../../../warnings/warning.ts";
-import { ALL_SERVICES } from "../../compare/comparison.ts";
-import { designDifference, totalCostDifference } from "../output/differences.ts";
+import { YEAR } from "../../../text/units.ts";
+import { type TradeOff, tradeOffOf } from "../../study/decision/decide.ts";
+import { type Evidence, TOTAL_COST } from "../../study/decision/evidence.ts";
+import { siteOf } from "../../study/design-summary.ts";
+import { pairedDifferencesOf, rankedDesignsOf } from "../../study/studied-design.ts";
+import type { ValidatedSweep } from "../outcome.ts";
 import type { SimulatedDesign } from "../simulation/point-record.ts";
-import type { RankedDesign } from "./ranked-design.ts";
 import {
   isReferenceDesign,
+  listsEveryDesign,
   type RankingInput,
+  type RecommendedCase,
   recommendDesigns,
+  ruleOf,
   type SweepRecommendation,
 } from "./recommendation.ts";
-import { lowestDowntimeTieOf } from "./ties.ts";
 
-/**
- * Returns the total cost of each design. It is undefined for a drill, if downtime has no price, or if only
- * other designs list their costs.
- */
-export function totalCostsOf(points: readonly SimulatedDesign[]): (Interval | undefined)[] {
-  const hasItems = points.some(({ candidate }) => candidate.cost !== undefined);
-  return points.map(({ candidate: { cost, isScripted }, downtimeCost }) => {
-    if (downtimeCost === undefined || isScripted || (hasItems && cost === undefined)) return undefined;
-    const { estimate, lower, upper } = downtimeCost;
-    const fixed = cost?.total ?? 0;
-    return { ...downtimeCost, estimate: fixed + estimate, lower: fixed + lower, upper: fixed + upper };
-  });
-}
+export class SweepRanker {
+  readonly #input: Omit<RankingInput, "overloaded">;
 
-export function recommendAmong(
-  points: readonly SimulatedDesign[],
-  sweep: Omit<RankingInput, "designs" | "tiedWith">,
-  confidence: number,
-): SweepRecommendation {
-  const totals = totalCostsOf(points);
-  const designs = points
-    .filter(({ replications }) => replications > 0)
-    .map(
-      ({ number, values, candidate, services, findings }): RankedDesign => ({
-        number,
-        values: values.map((value) => value?.text),
-        cost: candidate.cost?.total,
-        totalCost: totals[number],
-        isLate: findings?.warnings.some(isUnkeptInterval),
-        services: services.map(({ metrics, objective, thresholds, costOfDowntime }) => ({
-          downtime: metrics.downtime_per_year,
-          outageCost: costOfDowntime,
-          target: objective?.availability,
-          verdict: overallVerdict(thresholds),
-        })),
-      }),
-    );
-  const tiedWith: RankingInput["tiedWith"] = (best, rivals, by) => {
-    if (by === "total_cost") {
-      // The best design was picked from the sample, so the intervals must hold for all pairs together.
-      const pairs = (rivals.length * (rivals.length + 1)) / 2;
-      return rivals.filter(
-        ({ number }) =>
-          totalCostDifference(points[best.number], points[number], confidence, pairs)?.verdict !== "worse",
-      );
-    }
-    const compared = [best, ...rivals].map(({ number }) => points[number]);
-    const tied = new Set(lowestDowntimeTieOf(compared, by, confidence).designs);
-    return rivals.filter((_, i) => tied.has(i + 1));
-  };
-  return withReferenceDifferences(
-    recommendDesigns({ ...sweep, designs, tiedWith }),
-    points,
-    designs,
-    confidence,
-  );
-}
+  constructor(
+    sweep: ValidatedSweep,
+    points: readonly SimulatedDesign[],
+    services: readonly string[],
+    confidence: number,
+  ) {
+    const sites = new Map<number, string>();
+    const [{ isScripted, observed }] = sweep.candidates;
+    const evidence: Evidence = {
+      differenceOf: pairedDifferencesOf(points, confidence),
+      siteOf: (design) => sites.getOrInsertComputed(design, () => siteOf(sweep.designOf(design).model)),
+      period: isScripted ? observed : YEAR,
+    };
+    const designs = rankedDesignsOf(points)
+      .filter(({ number }) => points[number].replications > 0)
+      .map((design) => ({ ...design, values: points[design.number].values.map((value) => value?.text) }));
+    const { parameters, design, reference } = sweep;
+    this.#input = { parameters, kind: design.method.kind, services, designs, reference, evidence };
+  }
 
-/** The best design was picked from the sample, so its interval must hold for all of its rivals together. */
-function withReferenceDifferences(
-  recommendation: SweepRecommendation,
-  points: readonly SimulatedDesign[],
-  designs: readonly RankedDesign[],
-  confidence: number,
-): SweepRecommendation {
-  if (recommendation.reference === undefined) return recommendation;
-  const quantity =
-    recommendation.criterion === "total_cost"
-      ? ({ metric: "cost_in_all", service: ALL_SERVICES } as const)
-      : ({ metric: "downtime_per_year", service: recommendation.service } as const);
-  const settingsOf = ({ values }: RankedDesign): string => JSON.stringify(values.slice(1));
-  const cases = recommendation.cases.map((each) => {
-    const best = designs.find(({ number }) => number === each.best);
-    const reference = designs.find(
-      (design) =>
-        best && isReferenceDesign(design, recommendation) && settingsOf(design) === settingsOf(best),
-    );
-    if (best === undefined || reference === undefined) return each;
-    const [from, to] = [points[reference.number], points[best.number]];
-    const difference = designDifference(from, to, quantity, confidence, each.designs.length - 1);
+  recommend(overloaded: ReadonlySet<number>): SweepRecommendation {
+    const recommendation = recommendDesigns({ ...this.#input, overloaded });
+    const cases = recommendation.cases.map((each) => this.#withReference(each, recommendation));
+    return { ...recommendation, cases };
+  }
+
+  tradeOffsOf({ cases }: SweepRecommendation): TradeOff[] {
+    const { designs, evidence, kind } = this.#input;
+    if (!listsEveryDesign(kind)) return [];
+    const rule = ruleOf(this.#input);
+    const byNumber = new Map(designs.map((design) => [design.number, design]));
+    return cases.flatMap((each) => {
+      const own = each.designs
+        .flatMap((number) => byNumber.get(number) ?? [])
+        .filter((design) => !isReferenceDesign(design, this.#input));
+      return tradeOffOf(own, each, rule, evidence) ?? [];
+    });
+  }
+
+  /** The best design was picked from the sample, so its interval must hold for all of its rivals together. */
+  #withReference(
+    own: RecommendedCase,
+    { reference, criterion, service }: SweepRecommendation,
+  ): RecommendedCase {
+    const { designs, evidence } = this.#input;
+    if (reference === undefined || own.best === null) return own;
+    const settingsOf = (values: readonly unknown[] = []): string => JSON.stringify(values.slice(1));
+    const settings = settingsOf(designs.find(({ number }) => number === own.best)?.values);
+    const from = designs.find(({ values }) => values[0] === reference && settingsOf(values) === settings);
+    const figure =
+      criterion === "total_cost" ? TOTAL_COST : ({ metric: "downtime_per_year", subject: service } as const);
+    const difference = from && evidence.differenceOf(from.number, own.best, figure, own.designs.length - 1);
     // Without any outage in the sample, the difference has no bounds.
-    if (difference === undefined || !Number.isFinite(difference.upper - difference.lower)) return each;
+    if (difference === undefined || !Number.isFinite(difference.upper - difference.lower)) return own;
     const { estimate, lower, upper } = difference;
-    return { ...each, from_reference: { estimate, lower, upper } };
-  });
-  return { ...recommendation, cases };
+    return { ...own, from_reference: { estimate, lower, upper } };
+  }
 }

@@ -1,7 +1,11 @@
 /** Recommends a design for each value of the conditions of a sweep. */
-import type { SloVerdict } from "../../../metrics/definitions/service/objective.ts";
+
 import { sumBy } from "../../../statistics/sum.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
+import { type Decision, decide } from "../../study/decision/decide.ts";
+import { numbersOf } from "../../study/decision/design.ts";
+import type { Evidence } from "../../study/decision/evidence.ts";
+import { type RankingRule, rankingRuleOf, scoreOf } from "../../study/decision/ranking.ts";
 import { conditionsOf } from "../parameters/conditions.ts";
 import {
   type ChoiceChange,
@@ -10,31 +14,25 @@ import {
   choicesOf,
   leadTestOf,
 } from "./choice-changes.ts";
-import type { RankedDesign } from "./ranked-design.ts";
+import type { SweptDesign } from "./swept-design.ts";
 
 /** The best design among those with the same value of every condition. */
-export interface RecommendedCase {
+export interface RecommendedCase extends Decision {
   /** The value of each condition as written. */
   readonly values: readonly (string | null)[];
   readonly designs: readonly number[];
-  /** The best design that meets every SLO and can carry its load, or null if there is none. */
-  readonly best: number | null;
-  /** The other such designs that are not significantly worse. */
-  readonly tied: readonly number[];
-  /** The designs that would be better, but have an undecided SLO. */
-  readonly undecided: readonly number[];
   /** The best design minus the reference with its settings: in total cost, or else in yearly downtime. */
   readonly from_reference?: Readonly<Record<"estimate" | "lower" | "upper", number>>;
 }
 
 /** Which design of a sweep to build. */
 export interface SweepRecommendation {
-  readonly criterion: "total_cost" | "cost" | "downtime";
+  readonly criterion: RankingRule["criterion"];
   /** The service with the highest cost of outages in the best designs, or else the one that ranks them. */
   readonly service: string;
   /** The names of the parameters that are conditions rather than choices. */
   readonly conditions: readonly string[];
-  /** Empty for a sampled sweep with conditions, whose designs are not comparable. */
+  /** Empty for a sampled sweep, whose designs only serve to measure sensitivity. */
   readonly cases: readonly RecommendedCase[];
   readonly changes: readonly ChoiceChange[];
   /** The name of the scenario whose designs are never recommended. */
@@ -42,7 +40,7 @@ export interface SweepRecommendation {
 }
 
 export function isReferenceDesign(
-  { values }: Pick<RankedDesign, "values">,
+  { values }: Pick<SweptDesign, "values">,
   { reference }: Pick<SweepRecommendation, "reference"> = {},
 ): boolean {
   return reference !== undefined && values[0] === reference;
@@ -52,48 +50,48 @@ export interface RankingInput {
   readonly parameters: readonly { readonly name: string; readonly paths: readonly string[] }[];
   readonly kind: string;
   readonly services: readonly string[];
-  readonly designs: readonly RankedDesign[];
+  readonly designs: readonly SweptDesign[];
   readonly overloaded: ReadonlySet<number>;
   readonly reference?: string;
-  /** Returns those of `rivals` that tie with `best` in total cost, or in the downtime of a service. */
-  readonly tiedWith: (
-    best: RankedDesign,
-    rivals: readonly RankedDesign[],
-    by: "total_cost" | number,
-  ) => RankedDesign[];
+  readonly evidence: Evidence;
+}
+
+type GroupedInput = Pick<RankingInput, "parameters" | "kind" | "services" | "designs">;
+
+/** Returns the indexes of the conditions, and the designs that share each combination of their values. */
+function groupsOf({ parameters, kind, designs }: GroupedInput): {
+  conditions: number[];
+  groups: SweptDesign[][];
+} {
+  const conditions = conditionsOf(parameters, designs, kind === "table");
+  const keyOf = ({ values }: SweptDesign): string => JSON.stringify(conditions.map((i) => values[i]));
+  return { conditions, groups: groupByKey(designs, keyOf).map(([, same]) => same) };
+}
+
+export function ruleOf(input: GroupedInput): RankingRule {
+  return rankingRuleOf(groupsOf(input).groups, input.services.length);
 }
 
 export function recommendDesigns(input: RankingInput): SweepRecommendation {
-  const { parameters, kind, services, designs } = input;
-  const conditions = conditionsOf(parameters, designs, kind === "table");
-  const service = decidingServiceOf(designs, services.length);
-  const isComparable = conditions.length === 0 || listsEveryDesign(kind);
-  const groups = groupByKey(designs, ({ values }) => JSON.stringify(conditions.map((i) => values[i]))).map(
-    ([, same]) => same,
-  );
-  const hasSlo = designs.some(designVerdictOf);
-  const byPrice = hasSlo && groups.some(costsDiffer) ? "cost" : "downtime";
-  const criterion = designs.some(({ totalCost }) => totalCost) ? "total_cost" : byPrice;
+  const { parameters, kind, services, designs, overloaded, evidence } = input;
+  const { conditions, groups } = groupsOf(input);
+  const rule = ruleOf(input);
+  const { criterion, service } = rule;
+  const isComparable = listsEveryDesign(kind) || (kind === "one-at-a-time" && conditions.length === 0);
+  const canBeBuilt = (design: SweptDesign): boolean =>
+    !overloaded.has(design.number) && !isReferenceDesign(design, input);
   const cases = (isComparable ? groups : []).map((group) => ({
     values: conditions.map((i) => group[0].values[i] ?? null),
-    designs: group.map(({ number }) => number),
-    ...leadersOf(group, input, { criterion, service, hasSlo }),
+    designs: numbersOf(group),
+    ...decide(group.filter(canBeBuilt), rule, evidence),
   }));
-  const scoreOf = (design: RankedDesign): number => {
-    if (input.overloaded.has(design.number) || isReferenceDesign(design, input)) return Infinity;
-    const scores = {
-      total_cost: design.totalCost?.estimate,
-      cost: design.cost,
-      downtime: design.services[service].downtime.estimate,
-    };
-    return scores[criterion] ?? Infinity;
-  };
+  const ownScoreOf = (design: SweptDesign): number => (canBeBuilt(design) ? scoreOf(design, rule) : Infinity);
   return {
     criterion,
     service: services[(criterion === "total_cost" ? costliestServiceOf(input, cases) : undefined) ?? service],
     conditions: conditions.map((i) => parameters[i].name),
     cases,
-    changes: choiceChangesOf(cases, designs, conditions, parameters, scoreOf),
+    changes: choiceChangesOf(cases, designs, conditions, parameters, ownScoreOf),
     ...(input.reference !== undefined && { reference: input.reference }),
   };
 }
@@ -115,7 +113,7 @@ function costliestServiceOf(
 export function designsToBuild(
   { cases, conditions }: SweepRecommendation,
   parameters: readonly { readonly name: string }[],
-  designs: readonly Pick<RankedDesign, "number" | "values">[],
+  designs: readonly Pick<SweptDesign, "number" | "values">[],
 ): (number | null)[] {
   const indexes = parameters.flatMap(({ name }, i) => (conditions.includes(name) ? i : []));
   const choices = choicesOf(designs, indexes);
@@ -133,87 +131,9 @@ export function listsEveryDesign(kind: string): boolean {
   return kind === "grid" || kind === "table";
 }
 
-function leadersOf(
-  group: readonly RankedDesign[],
-  { overloaded, tiedWith, reference }: RankingInput,
-  {
-    criterion,
-    service,
-    hasSlo,
-  }: Pick<SweepRecommendation, "criterion"> & { service: number; hasSlo: boolean },
-): Pick<RecommendedCase, "best" | "tied" | "undecided"> {
-  const priceOf = ({ cost, totalCost }: RankedDesign): number =>
-    ({ total_cost: totalCost?.estimate, cost, downtime: 0 })[criterion] ?? Infinity;
-  const downtimeOf = ({ services }: RankedDesign): number => services[service].downtime.estimate;
-  const candidates = group
-    .filter((design) => !overloaded.has(design.number) && priceOf(design) < Infinity)
-    .filter((design) => !isReferenceDesign(design, { reference }))
-    .sort((a, b) => priceOf(a) - priceOf(b) || downtimeOf(a) - downtimeOf(b));
-  const qualifies = (design: RankedDesign): boolean => !hasSlo || designVerdictOf(design) === "met";
-  // A late change does less harm than it was meant to, so such a design leads only if no other qualifies.
-  const punctual = candidates.filter(({ isLate }) => !isLate);
-  const ranked = punctual.some(qualifies) ? punctual : candidates;
-  const [best, ...rivals] = ranked.filter(qualifies);
-  const undecided = ranked
-    .slice(0, best && ranked.indexOf(best))
-    .filter((design) => designVerdictOf(design) === "undecided")
-    .map(({ number }) => number);
-  if (best === undefined) return { best: null, tied: [], undecided };
-  const tied =
-    criterion === "total_cost"
-      ? tiedWith(best, rivals, criterion)
-      : tiedWith(
-          best,
-          rivals.filter((rival) => priceOf(rival) === priceOf(best)),
-          service,
-        );
-  return { best: best.number, tied: tied.map(({ number }) => number), undecided };
-}
-
 /** Returns the numbers of the best and the tied designs, in the cases that offer a choice. */
 export function leadingDesignsOf({ cases }: SweepRecommendation): number[] {
   return cases.flatMap(({ designs, best, tied }) =>
     best === null || designs.length < 2 ? [] : [best, ...tied],
   );
-}
-
-/** Combines the verdicts of all SLOs of a design. Returns undefined if it has none. */
-export function designVerdictOf({ services }: Pick<RankedDesign, "services">): SloVerdict | undefined {
-  return (["missed", "undecided", "met"] as const).find((wanted) =>
-    services.some(({ verdict }) => verdict === wanted),
-  );
-}
-
-export function costsDiffer(designs: readonly Pick<RankedDesign, "cost">[]): boolean {
-  return designs.some(({ cost }) => cost !== designs[0].cost);
-}
-
-/**
- * Returns which of the first `count` services decides between the designs, by these criteria in order:
- * 1. It has an SLO.
- * 2. Its verdicts differ between designs.
- * 3. It misses an SLO.
- * 4. It has an undecided SLO.
- * 5. It uses the largest share of its error budget in any design.
- */
-export function decidingServiceOf(designs: readonly RankedDesign[], count: number): number {
-  const weights = Array.from({ length: count }, (_, service) => {
-    const judged = designs
-      .map(({ services }) => services[service])
-      .filter(({ verdict }) => verdict !== undefined);
-    const verdicts = new Set(judged.map(({ verdict }) => verdict));
-    const used = judged.map(({ downtime, target }) =>
-      target === undefined ? 0 : downtime.estimate / (1 - target),
-    );
-    return [
-      Number(judged.length > 0),
-      Number(verdicts.size > 1),
-      Number(verdicts.has("missed")),
-      Number(verdicts.has("undecided")),
-      used.reduce((most, share) => Math.max(most, share || 0), 0),
-    ];
-  });
-  const order = (a: number, b: number): number =>
-    weights[b].map((weight, i) => weight - weights[a][i]).find((difference) => difference) ?? 0;
-  return [...weights.keys()].sort(order)[0];
 }

@@ -1,7 +1,10 @@
 /** Finds the designs of a sweep that cannot be told apart from the one with the lowest downtime. */
-import { negligibleDowntimeOf } from "../../../metrics/definitions/service/negligible.ts";
-import { designDifference } from "../output/differences.ts";
-import type { DesignServiceEstimates, SimulatedDesign } from "../simulation/point-record.ts";
+
+import { numbersOf } from "../../study/decision/design.ts";
+import { downtimeFigureOf } from "../../study/decision/evidence.ts";
+import { tiedForLowest } from "../../study/decision/ranking.ts";
+import { pairedDifferencesOf, rankedDesignsOf } from "../../study/studied-design.ts";
+import type { SimulatedDesign } from "../simulation/point-record.ts";
 
 /** The designs whose downtime for one service cannot be told apart from the lowest. */
 export interface LowestDowntimeTie {
@@ -18,27 +21,17 @@ export interface LowestDowntimeTie {
   readonly negligible_s_per_year: number;
 }
 
-/**
- * Returns the designs that tie for the lowest downtime of the reported service with the index `service`. At
- * least one design must have replications.
- */
-export function lowestDowntimeTieOf(
+/** Returns the designs that tie for the lowest downtime of each of the first `count` services. */
+export function lowestDowntimeTiesOf(
   points: readonly SimulatedDesign[],
-  service: number,
+  count: number,
   confidence: number,
-): LowestDowntimeTie {
-  const of = (point: number): DesignServiceEstimates => points[point].services[service];
-  const downtimeOf = (point: number): number => of(point).metrics.downtime_per_year.estimate;
-  const simulated = [...points.keys()].filter((point) => points[point].replications > 0);
-  const [lowest, ...others] = simulated.sort((a, b) => downtimeOf(a) - downtimeOf(b));
-  const quantity = { metric: "downtime_per_year", service: of(lowest).name } as const;
-  // The lowest design was picked from the sample, so the intervals must hold for all pairs together.
-  const pairs = (others.length * (others.length + 1)) / 2;
-  const isTied = (point: number): boolean =>
-    designDifference(points[lowest], points[point], quantity, confidence, pairs)?.verdict !== "worse";
-  return {
-    service: of(lowest).name,
-    designs: [lowest, ...others.filter(isTied)],
-    negligible_s_per_year: Math.min(...simulated.map((point) => negligibleDowntimeOf(of(point).thresholds))),
-  };
+): LowestDowntimeTie[] {
+  const designs = rankedDesignsOf(points.filter(({ replications }) => replications > 0));
+  const evidence = { differenceOf: pairedDifferencesOf(points, confidence) };
+  return designs[0].services.slice(0, count).map(({ name }, service) => ({
+    service: name,
+    designs: numbersOf(tiedForLowest(designs, downtimeFigureOf(designs[0], service), evidence)),
+    negligible_s_per_year: Math.min(...designs.map(({ services }) => services[service].negligible ?? 0)),
+  }));
 }

@@ -6,10 +6,10 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { unequalCapacityWarnings } from "../../../warnings/unequal-capacity.ts";
 import { unequalRecoveryWarnings } from "../../../warnings/unequal-recovery.ts";
 import { toWarning, type Warning, warningCategoryOf, warningGroupKey } from "../../../warnings/warning.ts";
-import { unsharedPricedServices } from "../../compare/shared-prices.ts";
+import { unsharedPricedServices } from "../../study/differences/shared-prices.ts";
+import { totalCostsOf } from "../../study/studied-design.ts";
 import type { DesignMatrix } from "../designs/design.ts";
 import type { DesignFindings, SimulatedDesign, SweepDesignResult } from "../simulation/point-record.ts";
-import { totalCostsOf } from "./ranking.ts";
 import { type DesignParameterValues, describeDesignSubset, restrictionTo } from "./scope.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 

@@ -13,6 +13,7 @@ import { formatKeyPath, parseKeyPath, valueAt } from "../../../scenario/paths.ts
 import { spellingSuggestionText } from "../../../text/nearest.ts";
 import { UsageError } from "../../../usage-error.ts";
 import { type VaryingInput, VaryingInputCollector } from "../../study/design-inputs.ts";
+import { type DesignSummary, isLongRunAvailabilitySlo, summarizeDesign } from "../../study/design-summary.ts";
 import {
   canonicalValueKey,
   isParameterRange,
@@ -23,7 +24,6 @@ import {
 } from "../parameters/parameter.ts";
 import { yamlValueText } from "../parameters/parse-parameters.ts";
 import { isScenarioParameter, scenarioIndexOf } from "../parameters/scenarios.ts";
-import { isLongRunAvailabilitySlo, type SweepDesignSummary, summarizeSweepDesign } from "./candidates.ts";
 import { type DesignMatrix, designChangesText, overridesOfDesign } from "./design.ts";
 import type { DesignChanges } from "./reference-designs.ts";
 import { modelStructureKey } from "./structure-key.ts";
@@ -126,7 +126,7 @@ export function compileAndCheckDesigns(
   parameters: readonly SweepParameter[],
   { points }: DesignMatrix,
   scenarioOf: (point: number) => ResolvedScenario,
-): { candidates: SweepDesignSummary[]; structures: string[]; inputs: VaryingInput[] } {
+): { candidates: DesignSummary[]; structures: string[]; inputs: VaryingInput[] } {
   const varied = new VaryingInputCollector();
   const messages = new Map<string, number[]>();
   const structures: string[] = [];
@@ -137,7 +137,7 @@ export function compileAndCheckDesigns(
       // Only `compile` checks the extremes of uncertain parameters, but it is slower.
       const model = scenario.ranges.length > 0 ? compile(scenario) : compileAtChosenValues(scenario);
       structures.push(modelStructureKey(model));
-      return [summarizeSweepDesign(model)];
+      return [summarizeDesign(model)];
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       const message = error.problems
@@ -161,7 +161,7 @@ export function compileAndCheckDesigns(
  * costs must use the same currency and period.
  */
 export function checkDesignsComparable(
-  candidates: readonly SweepDesignSummary[],
+  candidates: readonly DesignSummary[],
   services: readonly string[],
 ): void {
   if (services.length === 0)
@@ -183,7 +183,7 @@ export function checkDesignsComparable(
  * Throws a UsageError for an SLO whose error budget is zero, because no number of replications can confirm
  * such an SLO.
  */
-export function checkNonzeroErrorBudgets(candidates: readonly SweepDesignSummary[]): void {
+export function checkNonzeroErrorBudgets(candidates: readonly DesignSummary[]): void {
   for (const service of candidates.flatMap(({ services }) => services)) {
     const absolute = slosOf(service).find(({ limit }) => limit === 0);
     if (absolute === undefined) continue;

@@ -31,7 +31,7 @@ export function decisionColumns(currency: string | undefined): ColumnDefinition[
     ...estimateColumns(
       "cost_downtime_period",
       currency,
-      "Expected cost of the downtime of the services that all designs have, over the cost period; null without prices, and for a drill.",
+      "Expected cost of the downtime of the services that all designs have, over the cost period; null without prices.",
     ),
     ...estimateColumns("cost_in_all", currency, "Total cost: `cost_period` plus `cost_downtime_period`."),
     {
@@ -62,10 +62,10 @@ export function decisionCells(
   const inDrill = isScripted ? scaleInterval(metrics.downtime_per_year, observed / YEAR) : undefined;
   return Object.fromEntries([
     ["verdict_qualifier", qualifier ?? null],
-    ...intervalCells("cost_downtime_period", isScripted ? undefined : downtimeCost),
+    ...intervalCells("cost_downtime_period", downtimeCost),
     ...intervalCells("cost_in_all", totalCost),
     ["drill_s", isScripted ? observed : null],
     ...intervalCells("drill_downtime_s", inDrill),
-    ...intervalCells("cost_service_downtime_period", isScripted ? undefined : costOfDowntime),
+    ...intervalCells("cost_service_downtime_period", costOfDowntime),
   ]);
 }

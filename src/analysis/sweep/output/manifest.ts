@@ -16,10 +16,12 @@ import { parseKeyPath } from "../../../scenario/paths.ts";
 import { PROVENANCE_SCHEMA } from "../../../storage/provenance.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { overloadText, REASONS_TO_SURVIVE } from "../../../warnings/wording/overload-catalog.ts";
+import { DECISION_SCHEMA, TRADE_OFF_SCHEMA } from "../../study/decision/decide.ts";
+import { CRITERIA } from "../../study/decision/ranking.ts";
+import { uncertainParametersOf } from "../../study/design-summary.ts";
 import { skippedBaselineWarnings } from "../../study/warnings.ts";
 import { designsToBuild, type SweepRecommendation } from "../conclusions/recommendation.ts";
-import { type LowestDowntimeTie, lowestDowntimeTieOf } from "../conclusions/ties.ts";
-import { TRADED_METRICS, type TradeOff } from "../conclusions/trade-offs.ts";
+import { type LowestDowntimeTie, lowestDowntimeTiesOf } from "../conclusions/ties.ts";
 import {
   type DesignWithFindings,
   designWarnings,
@@ -28,7 +30,6 @@ import {
   unpricedDesignWarnings,
   unsharedCostWarnings,
 } from "../conclusions/warnings.ts";
-import { uncertainParametersOf } from "../designs/candidates.ts";
 import { overridesOfDesign } from "../designs/design.ts";
 import type { SweepOutcome } from "../outcome.ts";
 import { namesOfParameters } from "../parameters/names.ts";
@@ -87,22 +88,15 @@ const TIE: z.ZodType<LowestDowntimeTie> = z.object({
 const DESIGN_NUMBERS = z.array(z.int());
 const VALUES = z.array(z.string().nullable());
 
-const TRADE_OFF: z.ZodType<TradeOff> = z.object({
-  designs: DESIGN_NUMBERS,
-  figures: z.array(z.object({ metric: z.enum(TRADED_METRICS), subject: z.string(), lowest: DESIGN_NUMBERS })),
-});
-
 const RECOMMENDATION: z.ZodType<SweepRecommendation> = z.object({
-  criterion: z.enum(["total_cost", "cost", "downtime"]),
+  criterion: z.enum(CRITERIA),
   service: z.string(),
   conditions: z.array(z.string()),
   cases: z.array(
     z.object({
       values: VALUES,
       designs: DESIGN_NUMBERS,
-      best: z.int().nullable(),
-      tied: DESIGN_NUMBERS,
-      undecided: DESIGN_NUMBERS,
+      ...DECISION_SCHEMA.shape,
       from_reference: z.object({ estimate: z.number(), lower: z.number(), upper: z.number() }).optional(),
     }),
   ),
@@ -199,7 +193,7 @@ export const SWEEP_MANIFEST_SCHEMA = PROVENANCE_SCHEMA.extend({
    */
   ties: z.array(TIE).optional(),
   /** What else differs between designs that tie, if anything does. Stored since 0.11.0. */
-  trade_offs: z.array(TRADE_OFF).readonly().optional(),
+  trade_offs: z.array(TRADE_OFF_SCHEMA).readonly().optional(),
   /** The design points that were ruled out for lack of capacity, if there are any. */
   overloaded: z.array(OVERLOADED).optional(),
   interrupted: z.boolean(),
@@ -272,7 +266,7 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
     service_sets: identicalServiceSets(services).map(({ members }) => members.map((i) => services[i].name)),
     ...(pooled.length > 0 && { pooled_services: pooled }),
     ...(hasTies && {
-      ties: outcome.services.map((_, i) => lowestDowntimeTieOf(points, i, options.confidence)),
+      ties: lowestDowntimeTiesOf(points, outcome.services.length, options.confidence),
     }),
     ...(outcome.tradeOffs.length > 0 && { trade_offs: outcome.tradeOffs }),
     ...(outcome.overloaded.size > 0 && { overloaded: overloadedJson(outcome) }),

@@ -9,7 +9,7 @@ import { complementInterval } from "../../../statistics/nines.ts";
 import type { CellValue } from "../../../storage/write-rows.ts";
 import { intervalBoundColumns } from "../../../tables/schemas/columns.ts";
 import type { ColumnDefinition } from "../../../tables/table.ts";
-import { isLongRunAvailabilitySlo } from "../designs/candidates.ts";
+import { isLongRunAvailabilitySlo } from "../../study/design-summary.ts";
 import type { SweepDesignResult } from "../simulation/point-record.ts";
 
 const ESTIMATES = {

@@ -13,7 +13,7 @@ import { SWEEP_FILE } from "../../../storage/run-folder.ts";
 import type { CellValue } from "../../../storage/write-rows.ts";
 import { SERVICE_COLUMN, VARIANT_COLUMN } from "../../../tables/schemas/columns.ts";
 import type { ColumnDefinition, TableDefinition } from "../../../tables/table.ts";
-import { totalCostsOf } from "../conclusions/ranking.ts";
+import { totalCostsOf } from "../../study/studied-design.ts";
 import { designVariantName } from "../parameters/names.ts";
 import type { ParameterValue, SweepParameter } from "../parameters/parameter.ts";
 import { isScenarioParameter, SCENARIO_PARAMETER_NAME } from "../parameters/scenarios.ts";

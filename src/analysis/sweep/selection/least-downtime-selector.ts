@@ -7,7 +7,7 @@ import { BestSelectionProcedure } from "../../../statistics/best-selection.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
 import type { ObservationRequest } from "../../../statistics/selection.ts";
 import { YEAR } from "../../../text/units.ts";
-import { judgedServicesOfDesign } from "../designs/candidates.ts";
+import { judgedServicesOfDesign } from "../../study/design-summary.ts";
 import {
   DEFAULT_INDIFFERENCE_SHARE,
   type DesignSelector,

@@ -3,7 +3,7 @@
  * downtime otherwise.
  */
 import { hasObjective } from "../../../model/services.ts";
-import { judgedServicesOfDesign } from "../designs/candidates.ts";
+import { judgedServicesOfDesign } from "../../study/design-summary.ts";
 import { CheapestDesignSelector } from "./cheapest-selector.ts";
 import { LeastDowntimeSelector } from "./least-downtime-selector.ts";
 import type { DesignSelector, DesignSelectorInput, DesignSelectorOptions } from "./selector.ts";

@@ -1,7 +1,7 @@
 /** Defines the interface and result of the sequential procedures that select one design point of a sweep. */
 import type { Slo } from "../../../metrics/definitions/service/thresholds.ts";
 import type { ObservationRequest } from "../../../statistics/selection.ts";
-import type { SweepDesignSummary } from "../designs/candidates.ts";
+import type { DesignSummary } from "../../study/design-summary.ts";
 
 /**
  * The default indifference zone, as a fraction of the error budget. The zone is the smallest difference in
@@ -82,7 +82,7 @@ export const NO_OBSERVATIONS: DesignObservations = {
 };
 
 export interface DesignSelectorInput {
-  readonly candidates: readonly SweepDesignSummary[];
+  readonly candidates: readonly DesignSummary[];
   /** The names of the judged services. */
   readonly services: readonly string[];
   /** The numbers of the design points that may be selected. The others are overloaded. */

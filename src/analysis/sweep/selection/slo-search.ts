@@ -9,7 +9,7 @@ import { intervalForIdenticalValues } from "../../../statistics/availability.ts"
 import { CheapestSelectionProcedure } from "../../../statistics/cheapest-selection.ts";
 import { type ObservationRequest, observationsToJudgeMostlyZeros } from "../../../statistics/selection.ts";
 import { YEAR } from "../../../text/units.ts";
-import { isLongRunAvailabilitySlo, judgedServicesOfDesign } from "../designs/candidates.ts";
+import { isLongRunAvailabilitySlo, judgedServicesOfDesign } from "../../study/design-summary.ts";
 import {
   DEFAULT_INDIFFERENCE_SHARE,
   type DesignSelectorInput,

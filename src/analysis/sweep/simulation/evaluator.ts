@@ -20,20 +20,23 @@ import { PARAMETER_SAMPLE_HALF_COUNT } from "../../../statistics/uncertainty/par
 import { groupByKey } from "../../../text/format/grouped.ts";
 import type { DesignOverload } from "../../../warnings/overload/overload.ts";
 import { findFirstOverload } from "../../../warnings/overload/overload.ts";
-import { unsharedPricedServices } from "../../compare/shared-prices.ts";
-import { recommendAmong } from "../conclusions/ranking.ts";
-import {
-  leadingDesignsOf,
-  listsEveryDesign,
-  type SweepRecommendation,
-} from "../conclusions/recommendation.ts";
+import { decideAmongCapable } from "../../study/capable-designs.ts";
+import { leadersOf } from "../../study/decision/decide.ts";
 import {
   judgedServiceNames,
   judgedServicesOfDesign,
   reportedServiceNames,
   reportedServicesOfDesign,
-} from "../designs/candidates.ts";
-import type { OverloadsByDesign, RequestedSweepOptions, ValidatedSweep } from "../outcome.ts";
+} from "../../study/design-summary.ts";
+import {
+  costSamplesOf,
+  serviceSamplesOf,
+  sideEffectSamplesOf,
+} from "../../study/differences/design-samples.ts";
+import { unsharedPricedServices } from "../../study/differences/shared-prices.ts";
+import { SweepRanker } from "../conclusions/ranking.ts";
+import { listsEveryDesign } from "../conclusions/recommendation.ts";
+import type { OverloadsByDesign, RequestedSweepOptions, SweepOutcome, ValidatedSweep } from "../outcome.ts";
 import { createDesignSelector } from "../selection/selection.ts";
 import {
   type DesignObservations,
@@ -185,31 +188,22 @@ export class SweepEvaluator {
     return new Map(found.flatMap((overload, point) => (overload ? [[point, overload]] : [])));
   }
 
-  /** Ranks the designs again and again, until all that it recommends can carry their load. */
   async recommend(
     points: readonly SimulatedDesign[],
-  ): Promise<{ overloaded: OverloadsByDesign; recommendation?: SweepRecommendation }> {
+  ): Promise<Pick<SweepOutcome, "overloaded" | "recommendation" | "tradeOffs">> {
     const overloaded = await this.#overloadedAmongCheapest(points);
-    if (points.every(({ replications }) => replications === 0)) return { overloaded };
-    const { parameters, design, reference } = this.#sweep;
-    for (;;) {
-      const known = new Set(overloaded.keys());
-      const sweep = {
-        parameters,
-        kind: design.method.kind,
-        services: this.services,
-        overloaded: known,
-        reference,
-      };
-      const recommendation = recommendAmong(points, sweep, this.#options.confidence);
-      const leaders = leadingDesignsOf(recommendation);
-      await forEachDesign(leaders, this.#options, (point) => this.#sureOverloadOf(point));
-      for (const point of leaders) {
-        const overload = await this.#sureOverloadOf(point);
-        if (overload !== undefined) overloaded.set(point, overload);
-      }
-      if (overloaded.size === known.size) return { overloaded, recommendation };
-    }
+    if (points.every(({ replications }) => replications === 0)) return { overloaded, tradeOffs: [] };
+    const ranker = new SweepRanker(this.#sweep, points, this.services, this.#options.confidence);
+    const recommendation = await decideAmongCapable(
+      {
+        decide: (excluded) => ranker.recommend(excluded),
+        leadersOf: ({ cases }) => cases.flatMap((each) => (each.designs.length > 1 ? leadersOf(each) : [])),
+        overloadOf: (point) => this.#sureOverloadOf(point),
+        workers: this.#options.workers,
+      },
+      overloaded,
+    );
+    return { overloaded, recommendation, tradeOffs: ranker.tradeOffsOf(recommendation) };
   }
 
   /** Checks each structure once. After an interruption, which stops the workers, it uses this thread. */
@@ -302,10 +296,14 @@ export class SweepEvaluator {
     const isListed = listsEveryDesign(this.#sweep.design.method.kind);
     const metrics = isListed ? PAIRED_METRICS : (["downtime_per_year"] as const);
     const { accumulator } = evaluation;
+    const services = reportedServicesOfDesign(this.#sweep.candidates[design.point], this.services);
     return {
       ...result,
-      samples: accumulator.samples(metrics),
-      sideEffects: isListed ? accumulator.sideEffectSamples() : [],
+      samples: [
+        ...serviceSamplesOf(accumulator, services, metrics),
+        ...costSamplesOf(accumulator, this.#unshared),
+      ],
+      sideEffects: isListed ? sideEffectSamplesOf(accumulator, services) : [],
     };
   }
 

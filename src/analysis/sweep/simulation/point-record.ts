@@ -34,6 +34,7 @@ import {
   estimateService,
   estimateSetMeans,
 } from "../../../metrics/estimates/estimate.ts";
+import { guessedDowntimeOf } from "../../../metrics/estimates/guessed-downtime.ts";
 import { estimateQuorums, sourceOfAllQuorums } from "../../../metrics/estimates/quorums.ts";
 import type { RunEstimates, ServiceEstimates, ServiceSetResult } from "../../../metrics/estimates/result.ts";
 import {
@@ -79,26 +80,16 @@ import { YEAR } from "../../../text/units.ts";
 import type { SiteCapacity } from "../../../warnings/unequal-capacity.ts";
 import type { AutomaticRecovery } from "../../../warnings/unequal-recovery.ts";
 import type { Warning } from "../../../warnings/warning.ts";
-import {
-  COMPARED_PLATFORM_METRICS,
-  COMPARED_SERVICE_METRICS,
-  type ComparedMetric,
-} from "../../compare/compared-metrics.ts";
-import { ALL_SERVICES } from "../../compare/comparison.ts";
-import {
-  type ComparedQuantity,
-  serviceMetricSample,
-  totalCostSample,
-  type VariantSample,
-} from "../../compare/paired-samples.ts";
-import { withoutPricesOf } from "../../compare/shared-prices.ts";
-import type { ReportedService, SweepDesignSummary } from "../designs/candidates.ts";
+import type { DesignSummary, ReportedService } from "../../study/design-summary.ts";
+import { withoutPricesOf } from "../../study/differences/shared-prices.ts";
+import type { StudiedDesign } from "../../study/studied-design.ts";
 import type { DesignPoint } from "../designs/design.ts";
 import type { DesignObservations } from "../selection/selector.ts";
 
 /** The estimates for a design point, from the replications that were simulated. */
 export interface SweepDesignResult
-  extends Partial<Pick<RunEstimates, "platform" | "quorums" | "changes" | "cost">> {
+  extends Partial<Pick<RunEstimates, "quorums" | "cost">>,
+    Omit<StudiedDesign, "number" | "candidate"> {
   readonly replications: number;
   readonly sets?: readonly Omit<ServiceSetResult, "services">[];
   /** The estimates for each reported service. The list is empty if there are no replications. */
@@ -122,11 +113,6 @@ export interface SweepDesignResult
    * design was checked.
    */
   readonly findings?: DesignFindings;
-  /** The expected cost of downtime over the cost period, if it has a price. */
-  readonly downtimeCost?: Interval;
-  readonly samples?: readonly DesignSample[];
-  /** The samples of degraded time and platform activity. Only a grid or table has them. */
-  readonly sideEffects?: readonly DesignSample[];
 }
 
 /** A design point with its parameter values and simulation results. */
@@ -138,13 +124,7 @@ export interface SimulatedDesign extends SweepDesignResult {
    * or undefined if the scenario has none.
    */
   readonly values: DesignPoint;
-  readonly candidate: SweepDesignSummary;
-}
-
-/** The replications of one metric of a design, which are kept for paired differences. */
-export interface DesignSample extends VariantSample {
-  readonly quantity: ComparedQuantity;
-  readonly uncertainty: ParameterUncertaintyEstimator;
+  readonly candidate: DesignSummary;
 }
 
 /**
@@ -167,14 +147,6 @@ export interface DesignServiceEstimates extends ServiceEstimates {
   /** The expected cost of this service's downtime over the cost period, if it has a price. */
   readonly costOfDowntime?: Interval;
 }
-
-/** The platform metrics on which the designs of a grid or table are compared. */
-export const SIDE_EFFECTS_OF_PLATFORM = [
-  "unmet_cpu_share",
-  "migrations_per_year",
-  "migration_interruption_per_year",
-  "elections_per_year",
-] as const;
 
 /** The result of a design point that has no replications. */
 export const EMPTY_SWEEP_DESIGN_RESULT: SweepDesignResult = {
@@ -351,6 +323,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
       });
       return {
         ...estimates,
+        guessed: guessedDowntimeOf(this, service.index),
         qualifier: this.#qualifierOf(service.index, estimates, unavailability[service.index]),
         costOfDowntime: costOfDowntime(this, confidence, service.index),
         groupMeans: groupMeans(record, groupCounts, groups),
@@ -404,38 +377,6 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
       ...estimates,
       metrics: { ...estimates.metrics, availability_plausible: range },
     });
-  }
-
-  /** Returns the replications of the given `metrics` of each reported service, and of the total cost. */
-  samples(metrics: readonly ComparedMetric[]): DesignSample[] {
-    const { uncertainty } = this;
-    const ofServices = this.#watched.flatMap(({ name, index }) =>
-      metrics.map((metric) => ({
-        ...serviceMetricSample(this, index, metric),
-        uncertainty,
-        quantity: { service: name, metric, unit: COMPARED_SERVICE_METRICS[metric].unit, over: YEAR },
-      })),
-    );
-    const [total, cost] = [totalCostSample(withoutPricesOf(this, this.#unshared)), this.model.cost];
-    if (total === undefined || cost === undefined) return ofServices;
-    const { currency: unit, period: over } = cost;
-    return [
-      ...ofServices,
-      { ...total, uncertainty, quantity: { service: ALL_SERVICES, metric: "cost_in_all", unit, over } },
-    ];
-  }
-
-  /** Returns the replications of what a design gains and costs besides its downtime. */
-  sideEffectSamples(): DesignSample[] {
-    const { uncertainty, model } = this;
-    return [
-      ...this.samples(["degraded_per_year"]).filter(({ quantity }) => quantity.service !== ALL_SERVICES),
-      ...SIDE_EFFECTS_OF_PLATFORM.map((metric) => {
-        const { unit, values } = COMPARED_PLATFORM_METRICS[metric];
-        const quantity = { service: ALL_SERVICES, metric, unit, over: 1 };
-        return { variant: model.name, values: values(this), uncertainty, quantity };
-      }),
-    ];
   }
 
   /** Returns the warnings that the sample is too small for a reported service. */

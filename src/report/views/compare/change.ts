@@ -1,5 +1,5 @@
 /** Formats the change in a metric between a variant and the baseline. */
-import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { formatRoughChance, formatRoughInterval, type UnitScale } from "../../../text/format/rough.ts";
 import type { Cell } from "../../document/document.ts";

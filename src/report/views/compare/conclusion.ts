@@ -1,6 +1,6 @@
 /** The conclusion of a comparison: which variant is better, by how much, and with what confidence. */
 
-import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { formatCount, formatDurationChange, formatExactPercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";

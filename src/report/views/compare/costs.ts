@@ -1,7 +1,7 @@
 /** The total cost of each variant, and the break-even price of the more expensive ones. */
 
-import type { Difference } from "../../../analysis/compare/comparison.ts";
-import { unsharedPricedServices } from "../../../analysis/compare/shared-prices.ts";
+import type { Difference } from "../../../analysis/study/differences/difference.ts";
+import { unsharedPricedServices } from "../../../analysis/study/differences/shared-prices.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import type { Estimate } from "../../../text/format/format.ts";

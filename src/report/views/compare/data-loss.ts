@@ -1,5 +1,5 @@
 /** The caveats that a difference in data loss adds to conclusions about downtime and cost. */
-import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import {
   DURATION_UNIT_SCALE,

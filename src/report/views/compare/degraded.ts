@@ -1,5 +1,6 @@
 /** The degraded time of each variant, and the caveats that it adds to conclusions about downtime and cost. */
-import type { Difference } from "../../../analysis/compare/comparison.ts";
+import { SIDE_EFFECTS } from "../../../analysis/study/decision/thresholds.ts";
+import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { DURATION_UNIT_SCALE, formatRoughInterval, formatRoughValue } from "../../../text/format/rough.ts";
@@ -31,12 +32,6 @@ export function comparedDegradedCell({ metrics, observed }: ServiceResult, isScr
     : formatRoughInterval(degraded, DURATION_UNIT_SCALE);
 }
 
-/**
- * Extra degraded time of at least this many seconds per year is mentioned even if it is not statistically
- * significant.
- */
-const MENTIONED_MIN = 60;
-
 export interface ExtraDegradedTime {
   readonly service: string;
   /**
@@ -47,8 +42,8 @@ export interface ExtraDegradedTime {
 }
 
 /**
- * Returns the services that are degraded longer in `variant` than in `other`, largest difference first. Each
- * difference is scaled from a year to `period` seconds.
+ * Returns the services that are significantly or materially degraded longer in `variant` than in `other`,
+ * largest difference first. Each difference is scaled from a year to `period` seconds.
  */
 export function servicesDegradedLonger(
   differences: readonly Difference[],
@@ -60,10 +55,11 @@ export function servicesDegradedLonger(
   return [...new Set(rows.map(({ service }) => service))]
     .flatMap((service) => {
       const pairs = new PairwiseDifferences(rows, service, "degraded_per_year");
-      const perYear = pairs.saved(other, variant);
-      const isSignificant = pairs.isBetter(other, variant) && perYear.estimate >= DEGRADED_SHOWN_MIN;
-      const excess = mapEstimate(perYear, (seconds) => (seconds * period) / YEAR);
-      return isSignificant || perYear.estimate >= MENTIONED_MIN ? { service, excess } : [];
+      const excess = mapEstimate(pairs.saved(other, variant), (seconds) => (seconds * period) / YEAR);
+      const isSignificant = pairs.isBetter(other, variant) && excess.estimate >= DEGRADED_SHOWN_MIN;
+      return isSignificant || excess.estimate >= SIDE_EFFECTS.degraded_per_year.floor
+        ? { service, excess }
+        : [];
     })
     .sort((a, b) => b.excess.estimate - a.excess.estimate);
 }

@@ -5,8 +5,8 @@ import {
   COMPARED_PLATFORM_METRICS,
   COMPARED_SERVICE_METRICS,
   COMPARED_SLO_WINDOW_METRICS,
-} from "../../../analysis/compare/compared-metrics.ts";
-import type { Difference } from "../../../analysis/compare/comparison.ts";
+} from "../../../analysis/study/differences/compared-metrics.ts";
+import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import { formatRareChanceDifference } from "../../../text/format/chance.ts";
 import {
   formatCount,

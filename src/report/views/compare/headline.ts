@@ -1,159 +1,111 @@
-/** The title of a comparison, which states its main result in a few words. */
+/** The answer of a comparison: which variant to build, and why. */
 
-import { isManagementPlaneName } from "../../../scenario/schema/management.ts";
-import { joined } from "../../../text/format/joined.ts";
-import { type Conclusion, conclusionsOfRuns, unbeatenVariants, type VariantRanking } from "./conclusion.ts";
+import type { ComparisonRecommendation } from "../../../analysis/compare/choice.ts";
+import { chosenDesignsOf, leadersOf, restsOnCosts } from "../../../analysis/study/decision/decide.ts";
+import type { Result } from "../../../metrics/estimates/result.ts";
+import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import { isUnkeptInterval } from "../../../warnings/warning.ts";
+import { isMissingPriceWarning } from "../missing-price.ts";
+import {
+  criterionText,
+  decisionSentences,
+  MISSING_PRICE_SENTENCE,
+  missedByGuessSentences,
+} from "../study/decision.ts";
+import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
 import { servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import { rebalancingRecommendations } from "./recommendation.ts";
-import { serviceNamesByImportance } from "./service-order.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
-/** The maximum number of names that are listed. A longer list is replaced by its count. */
-const NAMES_MAX = 3;
+const NAMES_MAX = 4;
 
-/** Says which rebalancing setting is recommended, or which variant has the lowest downtime. */
-export function comparisonHeadline(compared: ComparedRuns): string {
-  const { runs, differences } = compared;
-  const conclusions = deciding(compared, conclusionsOfRuns(runs, differences));
-  if (conclusions.length === 0) return "Nothing was compared, because fewer than two variants finished";
-  const names = runs.map(({ run }) => run.scenario.name);
-  const [recommendation] = rebalancingRecommendations(compared);
-  if (recommendation?.among.length === names.length)
-    return `${subject(recommendation.variant, names)} has the recommended rebalancing setting`;
-  const leading = serviceNamesByImportance(runs).flatMap(
-    (name) => conclusions.find(({ service }) => service === name) ?? [],
-  );
-  const isInfrastructure = (leading[0] ?? conclusions[0]).infrastructure !== undefined;
-  const measure = isInfrastructure ? "infrastructure downtime" : "downtime";
-  const rankingOf = (conclusion: Conclusion) => (isInfrastructure ? conclusion.infrastructure : conclusion);
-  const downtime = claimOf(compared, conclusions, rankingOf, measure);
-  if (downtime === undefined) {
-    const degraded = claimOf(compared, conclusions, (conclusion) => conclusion.degraded, "degraded time");
-    const others = conclusions.some((conclusion) => !conclusion.infrastructure && conclusion.kind !== "none");
-    const total = others ? claimOf(compared, conclusions, (conclusion) => conclusion, "downtime") : undefined;
-    if (total !== undefined) return withCaveat(total, compared);
-    const same = `No ${tieQualifier(differences)} difference in ${measure} between ${listed(names, "variants")}`;
-    return degraded?.text ?? withCaveat({ text: same, leaders: names }, compared);
+/** Returns the first sentence of the answer as a title, and the sentences that follow it. */
+export function comparisonAnswer(compared: ComparedRuns): { title: string; sentences: string[] } {
+  const { runs, recommendation } = compared;
+  if (recommendation === undefined) {
+    const title =
+      runs.length < 2
+        ? "Nothing was compared, because fewer than two variants finished"
+        : `Comparison of ${namesOf(runs, [...runs.keys()], "and")}`;
+    return { title, sentences: [] };
   }
-  return withCaveat(downtime, compared);
+  const { best, guess, undecided, overloaded } = recommendation;
+  const nameOf = (designs: readonly number[]): string => namesOf(runs, designs, "or");
+  const [first, ...others] = [
+    ...(best === null && !guess
+      ? noChoiceSentences(runs, recommendation)
+      : choiceSentences(runs, recommendation)),
+    ...overloaded.map(({ design, reason }) => `${nameOf([design])} cannot carry its load. ${reason}`),
+    best !== null &&
+      undecided.length > 0 &&
+      `The choice may change if ${nameOf(undecided)} proves to meet the SLOs.`,
+    missedByGuessSentences([recommendation], nameOf),
+    caveatOf(compared, recommendation),
+  ].flatMap((sentence) => sentence || []);
+  return { title: first.slice(0, -1), sentences: others };
 }
 
-/** Returns the names of the services on which the headline is based. */
-export function decidingServiceNames(compared: ComparedRuns): string[] {
-  return deciding(compared, conclusionsOfRuns(compared.runs, compared.differences)).map(
-    ({ service }) => service,
-  );
+function namesOf(runs: readonly Result[], designs: readonly number[], conjunction: string): string {
+  const names = designs.toSorted((a, b) => a - b).map((design) => runs[design].run.scenario.name);
+  return formatAbridgedNameList(names, NAMES_MAX, ` ${conjunction} `);
 }
 
-/**
- * Returns the conclusions on which the headline is based. It prefers services with an SLO, then services
- * other than management planes, and falls back to all services.
- */
-function deciding({ runs }: ComparedRuns, all: readonly Conclusion[]): readonly Conclusion[] {
-  const withSlo = new Set(
-    runs.flatMap(({ services }) =>
-      services.flatMap(({ name, thresholds }) => (thresholds.length > 0 ? name : [])),
-    ),
-  );
-  const choices = [
-    all.filter(({ service }) => withSlo.has(service)),
-    all.filter(({ service }) => !isManagementPlaneName(service)),
-  ];
-  return choices.find(({ length }) => length > 0) ?? all;
+function has({ run }: Result, verdict: string): boolean {
+  return run.objectives.some((slo) => slo.verdict === verdict);
 }
 
-/** A statement on which variants lead a ranking. */
-interface HeadlineClaim {
-  readonly text: string;
-  readonly leaders: readonly string[];
-}
-
-/**
- * Returns the text of a claim, with a caveat if any of its leading variants is degraded longer than another
- * variant, misses an SLO or loses more data.
- */
-function withCaveat({ text, leaders }: HeadlineClaim, { runs, differences }: ComparedRuns): string {
-  const degraded = leaders.filter((leader) =>
-    runs.some(({ run }) => servicesDegradedLonger(differences, leader, run.scenario.name).length > 0),
-  );
-  if (degraded.length > 0)
-    return `${text}; however, ${listed(degraded, "of them")} ${degraded.length === 1 ? "is" : "are"} degraded longer`;
-  const missing = runs
-    .filter(
-      ({ run }) =>
-        leaders.includes(run.scenario.name) && run.objectives.some(({ verdict }) => verdict === "missed"),
-    )
-    .map(({ run }) => run.scenario.name);
-  const isAttainable = runs.some(
-    ({ run }) => run.objectives.length > 0 && run.objectives.every(({ verdict }) => verdict === "met"),
-  );
-  if (missing.length > 0 && isAttainable)
-    return `${text}; however, ${listed(missing, "of them")} ${missing.length === 1 ? "misses" : "miss"} an SLO`;
-  const losing = leaders.filter((leader) =>
-    runs.some(({ run }) => servicesLosingMoreData(differences, leader, run.scenario.name).length > 0),
-  );
-  if (losing.length === 0) return text;
-  return `${text}; however, ${listed(losing, "of them")} ${losing.length === 1 ? "loses" : "lose"} more data`;
-}
-
-/** States which variants have the lowest `measure`. Returns undefined if no difference is significant. */
-function claimOf(
-  { runs, differences }: ComparedRuns,
-  conclusions: readonly Conclusion[],
-  rankingOf: (conclusion: Conclusion) => VariantRanking | undefined,
-  measure: string,
-): HeadlineClaim | undefined {
-  const names = runs.map(({ run }) => run.scenario.name);
-  const rankings = conclusions.flatMap((conclusion) => {
-    const ranking = rankingOf(conclusion);
-    return ranking === undefined ? [] : { ...ranking, service: conclusion.service };
+function choiceSentences(runs: readonly Result[], recommendation: ComparisonRecommendation): string[] {
+  const { criterion, lowest, overloaded, best } = recommendation;
+  const chosen = chosenDesignsOf(recommendation).map((design) => runs[design]);
+  if (
+    restsOnCosts(criterion, recommendation) &&
+    chosen.some(({ run }) => run.diagnostics.some(isMissingPriceWarning))
+  )
+    return [MISSING_PRICE_SENTENCE];
+  const hasSlo = runs.some(({ run }) => run.objectives.length > 0);
+  const isClose = chosen.some(({ services }) => services.some(hasReversibleVerdict));
+  const slos = `every SLO${isClose ? AT_ASSUMED_RATES_SUFFIX : ""}`;
+  const allQualify =
+    overloaded.length === 0 &&
+    !runs.some(
+      (run) => has(run, "missed") || has(run, "undecided") || run.run.diagnostics.some(isUnkeptInterval),
+    );
+  const isLowestOfAll =
+    allQualify || (criterion === "downtime" && leadersOf(recommendation).includes(lowest[0]));
+  const scope = isLowestOfAll ? "" : " of the designs that qualify";
+  return decisionSentences(recommendation, {
+    nameOf: (designs) => namesOf(runs, designs, "or"),
+    meritOf: (meets) => `${criterionText(recommendation)}${scope}${hasSlo ? `, and ${meets} ${slos}` : ""}`,
+    aloneMeets: runs.every((run, design) => design === best || has(run, "missed")) ? slos : undefined,
   });
-  const decided = rankings.filter(({ best }) => best !== undefined);
-  const winners = [...new Set(decided.flatMap(({ best }) => best ?? []))];
-  if (winners.length > 1) return { text: "The best variant depends on the service", leaders: winners };
-  const scope = (services: readonly string[]): string =>
-    differences.every(
-      ({ service }) =>
-        services.includes(service) ||
-        (isManagementPlaneName(service) && services.length === conclusions.length),
-    )
-      ? ""
-      : ` for ${listed(services, "services")}`;
-  if (winners.length === 1) {
-    const lowest = `the ${runs.length > 2 ? "lowest" : "lower"} ${measure}`;
-    const text = `${subject(winners[0], names)} has ${lowest}${scope(decided.map(({ service }) => service))}`;
-    return { text, leaders: winners };
-  }
-  const partial = rankings.find(({ beaten }) => beaten !== undefined);
-  if (partial === undefined) return undefined;
-  const having = runs.filter(({ services }) => services.some(({ name }) => name === partial.service));
-  const leaders = unbeatenVariants(
-    partial,
-    having.map(({ run }) => run.scenario.name),
-  );
-  const lowest = `the lowest ${measure}${scope([partial.service])}`;
-  if (leaders.length === 1)
-    return {
-      text: `${subject(leaders[0], names)} has ${lowest}, but not every difference is ${tieQualifier(differences)}`,
-      leaders,
-    };
-  const variants = leaders.length > NAMES_MAX ? `${leaders.length} variants` : `Variants ${joined(leaders)}`;
-  return {
-    text: `${variants} have ${lowest}, with no ${tieQualifier(differences)} difference between them`,
-    leaders,
-  };
 }
 
-/** Returns what a difference between tied variants is not. A negligible one is statistically significant. */
-function tieQualifier(differences: ComparedRuns["differences"]): string {
-  return differences.some(({ verdict }) => verdict === "negligible") ? "material" : "significant";
+function noChoiceSentences(
+  runs: readonly Result[],
+  { lowest, service, overloaded }: ComparisonRecommendation,
+): string[] {
+  const isOpen = runs.some((run) => has(run, "undecided") && !has(run, "missed"));
+  const finding =
+    overloaded.length > 0 ? "qualifies" : `${isOpen ? "has been shown to meet" : "meets"} every SLO`;
+  const leaders = `${namesOf(runs, lowest, "and")} ${lowest.length > 1 ? "tie for" : "has"}`;
+  return [`No design ${finding}; ${leaders} the lowest downtime of ${service}.`];
 }
 
-function subject(name: string, [baseline]: readonly string[]): string {
-  return name === baseline ? `The baseline, ${name},` : `Variant ${name}`;
-}
-
-function listed(names: readonly string[], plural: string): string {
-  return names.length > NAMES_MAX ? `${names.length} ${plural}` : joined(names);
+/** Names a harm of a design that has won by its rank alone, since the ranking does not weigh that harm. */
+function caveatOf(
+  { runs, differences }: ComparedRuns,
+  recommendation: ComparisonRecommendation,
+): string | undefined {
+  const names = runs.map(({ run }) => run.scenario.name);
+  const tied = leadersOf(recommendation);
+  const rivals = names.filter((_, design) => !tied.includes(design));
+  for (const leader of chosenDesignsOf(recommendation).map((design) => names[design]))
+    for (const rival of rivals) {
+      if (servicesDegradedLonger(differences, leader, rival).length > 0)
+        return `However, ${leader} is degraded longer than ${rival}.`;
+      if (servicesLosingMoreData(differences, leader, rival).length > 0)
+        return `However, ${leader} loses more data than ${rival}.`;
+    }
+  return undefined;
 }

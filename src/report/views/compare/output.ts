@@ -43,6 +43,9 @@ export interface SeveralRunsOutputInput {
   readonly finished: readonly PrintableRun[];
   /** The paired differences; empty unless the runs were compared. */
   readonly differences: ComparedRuns["differences"];
+  readonly recommendation?: ComparedRuns["recommendation"];
+  /** The sentences that follow the title. */
+  readonly sentences?: readonly string[];
   /** The names of the scenarios that an interruption kept from starting. */
   readonly notRun: readonly string[];
   /** The results folder of the comparison or batch. */
@@ -68,7 +71,7 @@ export function severalRunsOutput(
   return {
     title,
     blocks: withExactCellsIfRequested(
-      blocks,
+      [text(...(several.sentences ?? [])), blocks],
       several.finished.map(({ result }) => result),
       options.full,
     ),
@@ -96,7 +99,7 @@ function flooredOutput(
       title: formatCountWithNoun(runs.length + notRun.length, "scenario"),
       blocks: [batchBlocks(several, options), effects, text(...closing)],
     };
-  const compared = { runs, differences };
+  const compared = { runs, differences, recommendation: several.recommendation };
   const warnings = [
     ...notRun.map((name) => warningToneLine(`${name} was interrupted before it started.`)),
     ...warningLinesToPrint(

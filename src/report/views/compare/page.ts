@@ -1,6 +1,5 @@
 /** The HTML report of several runs: first their differences, then each run in a collapsed section. */
 
-import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../../../metrics/definitions/service/objective.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { hasUnseenFailures } from "../../../metrics/estimates/unseen-warnings.ts";
@@ -20,11 +19,12 @@ import { servicesToChart } from "../services.ts";
 import { sloHeadline } from "../verdict.ts";
 import { assumedRecoveryLines, engineVersionMismatchWarning, warningsSection } from "../warnings.ts";
 import { differencesFigure, differencesSection } from "./differences.ts";
-import { comparisonHeadline } from "./headline.ts";
+import { comparisonAnswer } from "./headline.ts";
 import { anyRunHasDataLossOrRecoverySlo, comparedRecoverySection } from "./recovery.ts";
 import { serviceNamesByImportance } from "./service-order.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areAllScripted, comparisonSummary, servicesThatFitTable } from "./summary.ts";
+import type { ComparedRuns } from "./variant-pairs.ts";
 
 /** The maximum number of variant names in the title. With more variants, the title gives only their count. */
 const NAMES_MAX = 3;
@@ -34,13 +34,16 @@ const YEAR_CHARTS_MAX = 3;
 /** Builds the report of several runs. `differences` is undefined if they were not compared. */
 export function comparisonDocument(
   variants: readonly RunReportWithCommands[],
-  differences: readonly Difference[] | undefined,
+  { differences, recommendation }: Partial<ComparedRuns>,
   commands: readonly ShellCommand[],
 ): Document {
   const data = variants.map(({ run }) => run);
   const runs = data.map(({ result }) => result);
   const names = runs.map(({ run }) => run.scenario.name);
-  const compared = { runs, differences: differences ?? [] };
+  const compared = { runs, differences: differences ?? [], recommendation };
+  const answer = differences
+    ? comparisonAnswer(compared)
+    : { title: "Downtime of each scenario", sentences: [] };
   const hasRates = !areAllScripted(runs);
   const blocks = [
     engineVersionMismatchWarning(runs.map(({ run }) => run)),
@@ -48,9 +51,9 @@ export function comparisonDocument(
       {
         id: "answer",
         label: "Overview",
-        title: differences ? comparisonHeadline(compared) : "Downtime of each scenario",
+        title: answer.title,
       },
-      hasRates && text(mainCausesOf(runs)),
+      text(...answer.sentences, hasRates && mainCausesOf(runs)),
       hasRates && differencesFigure(compared.differences, servicesThatFitTable(runs, ROWS_MAX)),
       comparisonSummary(compared, {
         rows: ROWS_MAX,

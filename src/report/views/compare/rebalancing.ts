@@ -1,5 +1,6 @@
 /** What rebalancing gains and costs in each variant, and which setting is recommended. */
-import { ALL_SERVICES } from "../../../analysis/compare/comparison.ts";
+import type { RebalancingRecommendation } from "../../../analysis/compare/choice.ts";
+import { ALL_SERVICES } from "../../../analysis/study/differences/difference.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
@@ -16,11 +17,6 @@ import { type Blocks, type Cell, numericColumn, table, text } from "../../docume
 import { withConfidenceLevel } from "../services.ts";
 import { mapEstimate } from "./change.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import {
-  instanceMovesPerYear,
-  type RebalancingRecommendation,
-  rebalancingRecommendations,
-} from "./recommendation.ts";
 import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
 
 /**
@@ -64,11 +60,17 @@ export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Bl
       ],
     ]),
     text(
-      ...rebalancingRecommendations(compared).map((advice) =>
+      ...(compared.recommendation?.rebalancing ?? []).map((advice) =>
         rebalancingRecommendationText(advice, compared),
       ),
     ),
   ];
+}
+
+function instanceMovesPerYear({ platform }: Result): number {
+  return (
+    (platform.migrations_per_year?.estimate ?? 0) + (platform.rebalancing_evictions_per_year?.estimate ?? 0)
+  );
 }
 
 function hasEvictions(runs: readonly Result[]): boolean {

@@ -1,6 +1,6 @@
 /** The tables of a comparison's summary that have a row for each service in each variant. */
 
-import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { DURATION_UNIT_SCALE } from "../../../text/format/rough.ts";

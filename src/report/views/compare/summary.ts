@@ -18,7 +18,6 @@ import { missedOrUndecidedSloLines } from "../verdict.ts";
 import { wholePercentChanceText } from "./change.ts";
 import { breakEvenLines, costTable, unsharedCostLine } from "./costs.ts";
 import { isDegradedInAnyRun } from "./degraded.ts";
-import { decidingServiceNames } from "./headline.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
 import { anyRunHasDataLossOrRecoverySlo, recoverySlosByRun, recoverySloTable } from "./recovery.ts";
 import { importanceByName, serviceNamesByImportance } from "./service-order.ts";
@@ -86,9 +85,9 @@ function assumptionsLine(compared: ComparedRuns): TextLine | false {
     ({ order_chance, confidence }) => !isDesignRankingRobust(order_chance, confidence),
   );
   const hasVerdicts = runs.some(({ services }) => services.some(hasReversibleVerdict));
-  const deciding = decidingServiceNames(compared);
   const hasOrder = pairs.some(
-    ({ service, verdict }) => deciding.includes(service) && (verdict === "better" || verdict === "worse"),
+    ({ service, verdict }) =>
+      service === compared.recommendation?.service && (verdict === "better" || verdict === "worse"),
   );
   if (!hasOrder && weak.length === 0)
     return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };

@@ -1,5 +1,6 @@
 /** Looks up the paired differences between variants. */
-import type { Difference } from "../../../analysis/compare/comparison.ts";
+import type { ComparisonRecommendation } from "../../../analysis/compare/choice.ts";
+import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 
@@ -7,6 +8,7 @@ import type { Estimate } from "../../../text/format/format.ts";
 export interface ComparedRuns {
   readonly runs: readonly Result[];
   readonly differences: readonly Difference[];
+  readonly recommendation?: ComparisonRecommendation;
 }
 
 /** Returns the differences in one metric of one service. */

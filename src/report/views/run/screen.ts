@@ -1,4 +1,5 @@
 /** The first screen of a run with random failures. It leaves out the least important until it fits. */
+import { isMissedByGuess } from "../../../metrics/estimates/guessed-downtime.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
 import { sumBy } from "../../../statistics/sum.ts";
@@ -29,7 +30,13 @@ import {
   withConfidenceLevel,
   yearlyCostCell,
 } from "../services.ts";
-import { AT_ASSUMED_RATES_SUFFIX, briefVerdictCell, plainVerdictLine, sloHeadline } from "../verdict.ts";
+import {
+  AT_ASSUMED_RATES_SUFFIX,
+  briefVerdictCell,
+  missedByGuessText,
+  plainVerdictLine,
+  sloHeadline,
+} from "../verdict.ts";
 import { warningCountOf } from "../warnings.ts";
 import { availabilityOrFloorCell, downtimeOrFloorCell } from "./negligible.ts";
 import { assumedValuesSentence } from "./plausible-range.ts";
@@ -138,8 +145,10 @@ export function verdictSentence(result: Result): string {
   if (services.length > 0 && services.every(({ thresholds }) => thresholds.length === 0))
     return costClause ? `No SLO is set, and ${costClause}.` : "No SLO is set, so there is no verdict.";
   const sole = soleDecidedSlo(result);
-  if (sole === undefined) return `${sloHeadline(services)}${costClause ? `; ${costClause}` : ""}.`;
+  if (sole === undefined)
+    return `${sloHeadline(services)}${costClause ? `; ${costClause}` : ""}.${missedByGuessText(services)}`;
   const claim = plainVerdictLine(sole.service, sole.slo).text;
+  if (isMissedByGuess(sole.service, sole.slo)) return claim + missedByGuessText([sole.service]);
   return hasReversibleVerdict(sole.service) ? `${claim.slice(0, -1)}${AT_ASSUMED_RATES_SUFFIX}.` : claim;
 }
 

@@ -1,6 +1,6 @@
 /** The conclusion of a sweep: the selected or best design, and how certain that is. */
 
-import { designVerdictOf } from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { designVerdictOf } from "../../../analysis/study/decision/design.ts";
 import type { StoredSelection } from "../../../analysis/sweep/output/manifest.ts";
 import { DEFAULT_INDIFFERENCE_SHARE } from "../../../analysis/sweep/selection/selector.ts";
 import {
@@ -237,9 +237,10 @@ function answerWithoutSelection(data: SweepReportData): SweepAnswer {
   const unmetTone = verdicts.includes("undecided") ? "warn" : "bad";
   const hasAnswer = cases.length === 0 ? verdicts.includes("met") : cases.some(({ best }) => best !== null);
   const tone = hasAnswer ? "good" : unmetTone;
+  const hasGuess = cases.some(({ guess }) => guess);
   return {
     sentences: recommendationSentences(data, recommendation),
-    tone: verdicts.some(Boolean) ? tone : undefined,
+    tone: hasGuess ? "warn" : verdicts.some(Boolean) ? tone : undefined,
     design: cases.length === 1 ? designNumbered(data, cases[0].best) : undefined,
     goal: criterion === "cost" ? "cheapest" : "least-downtime",
   };

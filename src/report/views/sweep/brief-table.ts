@@ -1,6 +1,6 @@
 /** The table of designs in the summary of a sweep. */
 
-import { costsDiffer } from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { costsDiffer } from "../../../analysis/study/decision/design.ts";
 import { designNumbersText } from "../../../analysis/sweep/conclusions/scope.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import {

@@ -1,15 +1,19 @@
 /** The chart of a sweep's designs, grouped by the parameter that matters most. */
 
-import { costsDiffer } from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { costsDiffer } from "../../../analysis/study/decision/design.ts";
 import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import type { Estimate } from "../../../text/format/estimate.ts";
 import { formatCount } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
+import {
+  DURATION_UNIT_SCALE,
+  formatRoughValue,
+  joinEstimateAndInterval,
+} from "../../../text/format/rough.ts";
 import { drawIntervalChart, type IntervalRow } from "../../charts/index.ts";
 import { type Figure, figure } from "../../document/document.ts";
-import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
+import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { CHART_TONE_BY_VERDICT } from "../verdict.ts";
 import type { SweepAnswer } from "./answer.ts";
@@ -43,6 +47,9 @@ const LINEAR_RATIO_MAX = 30;
  * more than this factor. Each type of axis has its own factor.
  */
 const BUDGET_RATIO_MAX = { linear: 2, logarithmic: 30 };
+
+/** The share of the floor down to which a lower bound is drawn. */
+const OPEN_END_SHARE = 0.5;
 
 /** A heading with the designs below it, and the parameter whose value they share, if there is one. */
 interface ChartGroup {
@@ -146,12 +153,12 @@ export function chooseDowntimeAxis(
 
 /**
  * Clamps a downtime for a logarithmic axis, which starts at `floor`. A smaller downtime is drawn at the
- * floor, with an open lower end.
+ * floor. An interval has an open lower end only if it reaches far below the floor.
  */
 function aboveFloor({ estimate, lower, upper }: Estimate, floor: number): Estimate {
   return {
     estimate: estimate === 0 ? 0 : Math.max(floor, estimate),
-    lower: lower < floor ? 0 : lower,
+    lower: estimate < floor || lower < OPEN_END_SHARE * floor ? 0 : lower,
     upper: Math.max(floor, upper),
   };
 }
@@ -178,8 +185,15 @@ function rowText(
   return {
     group: title,
     label: designLabel(data, design, parameter),
-    value: downtimeCell(data, result).estimate,
+    value: chartedValueOf(data, result),
     detail: details.filter(Boolean).join(", ") || undefined,
     verdict: result.verdict && CHART_TONE_BY_VERDICT[result.verdict],
   };
+}
+
+/** Gives all rows the same digits, so that their values read in the order of the rows. */
+function chartedValueOf(data: SweepReportData, result: DesignServiceResult): string {
+  const { estimate, exact } = downtimeCell(data, result);
+  const seconds = result.downtime.estimate;
+  return exact !== undefined || seconds === 0 ? estimate : formatRoughValue(seconds, DURATION_UNIT_SCALE);
 }

@@ -1,12 +1,13 @@
 /** The paragraph that says which design to build, and why. */
 
+import { leadersOf } from "../../../analysis/study/decision/decide.ts";
+import { designVerdictOf } from "../../../analysis/study/decision/design.ts";
 import {
   type ChoiceRange,
   choiceRangesOf,
   leadTestOf,
 } from "../../../analysis/sweep/conclusions/choice-changes.ts";
 import {
-  designVerdictOf,
   isReferenceDesign,
   leadingDesignsOf,
   type SweepRecommendation,
@@ -27,12 +28,19 @@ import { formatPeriodLength } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { mapEstimate } from "../compare/change.ts";
+import {
+  criterionText,
+  decisionSentences,
+  guessSentences,
+  MISSING_PRICE_SENTENCE,
+} from "../study/decision.ts";
 import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
 import { lateDesignsOf } from "./late-designs.ts";
 import { isRankedByCost, priceConditionsOf } from "./missing-prices.ts";
 import {
   choiceName,
   conditionClause,
+  conditionsText,
   parameterNames,
   scenarioPhrase,
   tableLabelOf,
@@ -50,11 +58,7 @@ import {
 const NAMES_MAX = 3;
 const LISTED_NUMBERS_MAX = 8;
 
-function criterionText({ criterion, service }: SweepRecommendation): string {
-  return `the lowest ${{ total_cost: "total cost", cost: "cost", downtime: `downtime of ${service}` }[criterion]}`;
-}
-
-/** The sweep must have a recommended design. */
+/** The sweep must have a recommended design, or a guess that would pick one. */
 export function choiceParagraph(data: SweepReportData, recommendation: SweepRecommendation): string {
   const { cases } = recommendation;
   const open = cases.flatMap(({ undecided }) => undecided.map((number) => ({ number })));
@@ -62,7 +66,7 @@ export function choiceParagraph(data: SweepReportData, recommendation: SweepReco
   const conditions = priceConditionsOf(data, leaders);
   const choice = (cases.length === 1 ? singleChoice : conditionalChoice)(data, recommendation);
   const sentences = [
-    ...(conditions.length > 0 && isRankedByCost(data) ? ["The choice depends on a missing price."] : choice),
+    ...(conditions.length > 0 && isRankedByCost(data) ? [MISSING_PRICE_SENTENCE] : choice),
     ...conditions,
     referenceSentence(data, recommendation),
     open.length > 0 &&
@@ -106,9 +110,10 @@ function reasonText(
   };
   const isCandidate = (number: number): boolean =>
     !isReferenceDesign(designNumbered(data, number) ?? { values: [] }, recommendation);
-  const isLowestOfAll = cases.every(
-    ({ designs, best }) => !designs.filter(isCandidate).some((other) => scoreOf(other) < scoreOf(best)),
-  );
+  const isLowestOfAll = cases.every((each) => {
+    const least = Math.min(...leadersOf(each).map(scoreOf));
+    return each.best === null || !each.designs.filter(isCandidate).some((other) => scoreOf(other) < least);
+  });
   const slos =
     data.designs.some(designVerdictOf) &&
     `every SLO${recommendedDesigns(data).some(designQualifierOf) ? AT_ASSUMED_RATES_SUFFIX : ""}`;
@@ -130,7 +135,8 @@ function namesOf(data: SweepReportData, numbers: readonly (number | null)[]): st
 }
 
 /** Names tied designs, by what they have in common if their names would not read as a list. */
-function alternativesText(data: SweepReportData, numbers: readonly number[]): string {
+export function alternativesText(data: SweepReportData, designs: readonly number[]): string {
+  const numbers = designs.toSorted((a, b) => a - b);
   const [first] = numbers.flatMap((number) => designNumbered(data, number) ?? []);
   const conditions = conditionIndexes(data);
   const choices = data.run.parameters.filter(
@@ -162,29 +168,18 @@ function alternativesText(data: SweepReportData, numbers: readonly number[]): st
 }
 
 function singleChoice(data: SweepReportData, recommendation: SweepRecommendation): string[] {
-  const [{ tied }] = recommendation.cases;
+  const [decision] = recommendation.cases;
   const [design] = recommendedDesigns(data);
-  const amount = amountText(data, recommendation, design);
-  if (tied.length > 0)
-    return [
-      `Build ${alternativesText(data, [design.number, ...tied])}.`,
-      `They tie for ${reasonText(data, recommendation, "meet", amount)}.`,
-      `Choose ${groundsText(data, recommendation)}.`,
-    ];
-  const number = data.run.parameters.every(isScenarioParameter) ? "" : ` (design ${design.number})`;
-  const suffix = designQualifierOf(design) ? AT_ASSUMED_RATES_SUFFIX : "";
+  const amount = design === undefined ? "" : amountText(data, recommendation, design);
+  const suffix = design && designQualifierOf(design) ? AT_ASSUMED_RATES_SUFFIX : "";
   const isAlone = data.designs.every((other) => other === design || designVerdictOf(other) === "missed");
-  return [
-    `Build ${choiceName(data, design)}${number}.`,
-    isAlone
-      ? `It alone meets every SLO${suffix}${amount}.`
-      : `It has ${reasonText(data, recommendation, "meets", amount)}.`,
-  ];
-}
-
-function groundsText({ run }: SweepReportData, { criterion }: SweepRecommendation): string {
-  if (run.trade_offs !== undefined && !run.drill) return "by what else differs";
-  return criterion === "downtime" ? "by cost" : "on other grounds";
+  const hasNumbers = !data.run.parameters.every(isScenarioParameter);
+  return decisionSentences(decision, {
+    nameOf: (numbers) =>
+      alternativesText(data, numbers) + (hasNumbers && numbers.length === 1 ? ` (design ${numbers[0]})` : ""),
+    meritOf: (meets) => reasonText(data, recommendation, meets, amount),
+    aloneMeets: isAlone ? `every SLO${suffix}${amount}` : undefined,
+  });
 }
 
 function amountText(data: SweepReportData, { criterion }: SweepRecommendation, design: DesignResult): string {
@@ -195,21 +190,30 @@ function amountText(data: SweepReportData, { criterion }: SweepRecommendation, d
 }
 
 function conditionalChoice(data: SweepReportData, recommendation: SweepRecommendation): string[] {
+  const [guess] = recommendation.cases.flatMap((each) => each.guess ?? []);
+  if (guess === undefined) return choiceByConditions(data, recommendation);
+  const [missing, rivals] = guessSentences(guess, (numbers) => alternativesText(data, numbers));
+  const conditions = conditionsText(data, designNumbered(data, guess.with[0]) as DesignResult);
+  const others = recommendedDesigns(data).length > 0 ? choiceByConditions(data, recommendation) : [];
+  return [missing, `${rivals.slice(0, -1)}, if ${conditions}.`, ...others];
+}
+
+function choiceByConditions(data: SweepReportData, recommendation: SweepRecommendation): string[] {
   const { cases, changes } = recommendation;
   const conditions = conditionIndexes(data);
   const ranges = choiceRangesOf(cases, 0, leadTestOf(data.designs, conditions));
   const names = joined(conditions.map((i) => parameterNames(data)[i]));
-  const reason = reasonText(data, recommendation);
+  const verb = cases.some(({ dropped }) => dropped) ? "has or ties for" : "has";
+  const reason = `${verb} ${reasonText(data, recommendation)}`;
   if (!fitsOneSentence(data, recommendation))
-    return [`What to build depends on ${names}, as listed below.`, `Each choice has ${reason}.`];
+    return [`What to build depends on ${names}, as listed below.`, `Each choice ${reason}.`];
   const ties = hiddenTieSentences(data, recommendation, ranges);
   if (ranges.length === 1) {
     const [{ leaders }] = ranges;
     return [
-      `Build ${alternativesText(data, leaders)}.`,
       leaders.length === 1
-        ? `It has ${reason}.`
-        : `They tie for ${reasonText(data, recommendation, "meet")}.`,
+        ? `Build ${alternativesText(data, leaders)}, because it ${reason}.`
+        : `Build ${alternativesText(data, leaders)}, which tie for ${reasonText(data, recommendation, "meet")}.`,
       ...(ties.length > 0 ? ties : [`This holds at every ${names} that was tried.`]),
     ];
   }
@@ -223,8 +227,8 @@ function conditionalChoice(data: SweepReportData, recommendation: SweepRecommend
     .map(({ cases: own }) => valuesText(valuesOf(own)));
   return [
     `Build ${choices.join(", and ")}.`,
-    `At those values, ${chosen.length > 1 ? "each" : "it"} has ${reason}.`,
-    ...(unanswered.length > 0 ? [`No design is shown to qualify at ${joined(unanswered, "or")}.`] : []),
+    `At those values, ${chosen.length > 1 ? "each" : "it"} ${reason}.`,
+    ...(unanswered.length > 0 ? [`No design is recommended at ${joined(unanswered, "or")}.`] : []),
     ...(changes.length > 0 ? [`The choice changes ${changes.map(changeText).join(", and ")}.`] : []),
     ...ties,
   ];

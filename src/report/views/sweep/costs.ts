@@ -1,9 +1,9 @@
 /** The total cost of the designs of a sweep, and the best choice under each condition. */
 
+import { designVerdictOf } from "../../../analysis/study/decision/design.ts";
 import { parseQuantityText } from "../../../analysis/study/design-inputs.ts";
 import {
   designsToBuild,
-  designVerdictOf,
   leadingDesignsOf,
   type RecommendedCase,
 } from "../../../analysis/sweep/conclusions/recommendation.ts";

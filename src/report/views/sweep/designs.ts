@@ -1,10 +1,8 @@
 /** Tables of the designs of a sweep. */
 
-import {
-  costsDiffer,
-  designVerdictOf,
-  isReferenceDesign,
-} from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { leadersOf } from "../../../analysis/study/decision/decide.ts";
+import { costsDiffer, designVerdictOf } from "../../../analysis/study/decision/design.ts";
+import { isReferenceDesign } from "../../../analysis/sweep/conclusions/recommendation.ts";
 import { designNumbersText } from "../../../analysis/sweep/conclusions/scope.ts";
 import type { SelectionStatus } from "../../../analysis/sweep/selection/selector.ts";
 import { undecidedVerdictLabel } from "../../../metrics/estimates/verdict-reason.ts";
@@ -350,16 +348,15 @@ export function overallVerdictCell(data: SweepReportData, design: DesignResult):
 
 /** Says what "tie" means, if any designs tie. */
 export function tieNote({ run: { recommendation } }: SweepReportData): TextLine | false {
-  const ties = recommendation?.cases.filter(({ tied }) => tied.length > 0) ?? [];
+  const ties = recommendation?.cases.filter(({ tied, dropped }) => tied.length > 0 || dropped) ?? [];
   if (recommendation === undefined || ties.length === 0) return false;
-  const [{ best, tied }] = ties;
-  const numbers = designNumbersText([best ?? [], tied].flat().map((number) => ({ number })));
+  const numbers = designNumbersText(leadersOf(ties[0]).map((number) => ({ number })));
   const meanings = {
     total_cost: "total cost: their difference is uncertain",
     cost: "cost, and their difference in downtime is uncertain or negligible",
     downtime: "downtime: their difference is uncertain or negligible",
   };
   return quietLine(
-    `${ties.length === 1 ? `Designs ${numbers}` : 'Designs with the mark "tie"'} tie in ${meanings[recommendation.criterion]}.`,
+    `${ties.length === 1 ? `Designs ${numbers}` : "Under some conditions, designs"} tie in ${meanings[recommendation.criterion]}.`,
   );
 }

@@ -1,6 +1,8 @@
 /** Makes the choice of a design conditional while it lacks a price that a translation has dropped. */
 
-import { designVerdictOf, isReferenceDesign } from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { restsOnCosts } from "../../../analysis/study/decision/decide.ts";
+import { designVerdictOf } from "../../../analysis/study/decision/design.ts";
+import { isReferenceDesign } from "../../../analysis/sweep/conclusions/recommendation.ts";
 import { isScenarioParameter } from "../../../analysis/sweep/parameters/scenarios.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { Warning } from "../../../warnings/warning.ts";
@@ -12,7 +14,8 @@ import { conditionIndexes } from "./ranking.ts";
 const SENTENCES_MAX = 3;
 
 export function isRankedByCost({ run: { recommendation, selection } }: SweepReportData): boolean {
-  return selection ? selection.goal === "cheapest" : recommendation?.criterion !== "downtime";
+  if (recommendation === undefined) return selection?.goal === "cheapest";
+  return recommendation.cases.some((each) => restsOnCosts(recommendation.criterion, each));
 }
 
 /** A tie in downtime also leaves the choice to the costs. */

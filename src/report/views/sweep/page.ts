@@ -39,7 +39,6 @@ import {
   uncertainParametersNote,
 } from "./heading.ts";
 import { mechanismSections } from "./mechanisms.ts";
-import { migrationBenefitFigure } from "./migration-chart.ts";
 import { designHeading, designName, distinctTitlesOf } from "./names.ts";
 import { overloadedDesignsSection } from "./overloaded.ts";
 import { decidingServiceIndex, equalServiceGroups, outageToExplain, rankOf } from "./ranking.ts";
@@ -47,6 +46,7 @@ import { choiceCaveats, sweepOmittedCausesLine } from "./remarks.ts";
 import { designCommands, sweepReproductionBlocks } from "./reproduce.ts";
 import { rankSweepParameters, sensitivityFigure, sensitivitySections } from "./sensitivity.ts";
 import { importanceInDesigns } from "./service-order.ts";
+import { tradeFigure } from "./trade-chart.ts";
 import { tradeOffBlocks } from "./trade-offs.ts";
 import { sortSweepWarnings, sweepWarningLine } from "./warnings.ts";
 
@@ -71,6 +71,10 @@ export function sweepReport(stored: StoredSweep, layouts: readonly SweepLayout[]
     .slice(0, CHARTS_MAX);
   const [leading, ...charts] = groups.map((group) => serviceChart(data, answer, group));
   const costs = totalCostFigure(data, REPORT.rows);
+  const traded = tradeFigure(data);
+  const decides = run.recommendation?.cases.some(({ dropped, trade }) => dropped ?? trade)
+    ? traded
+    : undefined;
   const { pressing, decisive, others, notes } = sortSweepWarnings(data);
   const isOnSampling = (warning: Warning): boolean =>
     warningCategoryOf(warning) === "statistics" && urgencyOf(warning) > 0;
@@ -90,7 +94,7 @@ export function sweepReport(stored: StoredSweep, layouts: readonly SweepLayout[]
       },
       sweepConclusionBlocks(data, answer),
       text(mainCausesSentence(run.services[first], mainCauses)),
-      costs ?? leading,
+      decides ?? costs ?? leading,
       choicesByConditionBlocks(data, REPORT.rows, true),
       text(
         tieNote(data),
@@ -103,7 +107,8 @@ export function sweepReport(stored: StoredSweep, layouts: readonly SweepLayout[]
     section(
       { id: "trade-offs", title: "Trade-offs" },
       tradeOffBlocks(data, REPORT.rows, REPORT.rows),
-      migrationBenefitFigure(data),
+      !decides && traded,
+      decides && costs,
     ),
     section(
       { id: "causes", title: "Causes" },
@@ -116,7 +121,7 @@ export function sweepReport(stored: StoredSweep, layouts: readonly SweepLayout[]
       answer.design &&
         rankOf(data, answer.design) !== "tie" &&
         servicesOfDesignTable(data, answer.design, REPORT.services),
-      costs && leading,
+      (decides ?? costs) && leading,
       charts,
       text(moreServicesLine(data, groups.flat().length, `"All designs" or ${SWEEP_FILE}`)),
     ),

@@ -1,10 +1,7 @@
 /** The order and the standing of the designs and services of a sweep. */
 
-import {
-  decidingServiceOf,
-  designsToBuild,
-  designVerdictOf,
-} from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { decidingServiceOf, designVerdictOf } from "../../../analysis/study/decision/design.ts";
+import { designsToBuild } from "../../../analysis/sweep/conclusions/recommendation.ts";
 import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
 import { isBelowDowntimeFloor } from "../floor.ts";

@@ -1,9 +1,7 @@
 /** The sentences that open a sweep: what to build, what meets the SLOs, and why the rest fail. */
 
-import {
-  designVerdictOf,
-  type SweepRecommendation,
-} from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { designVerdictOf } from "../../../analysis/study/decision/design.ts";
+import type { SweepRecommendation } from "../../../analysis/sweep/conclusions/recommendation.ts";
 import { restrictionTo } from "../../../analysis/sweep/conclusions/scope.ts";
 import { pathNamesOfParameters } from "../../../analysis/sweep/parameters/names.ts";
 import { isScenarioParameter } from "../../../analysis/sweep/parameters/scenarios.ts";
@@ -14,8 +12,9 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
+import { missedByGuessSentences } from "../study/decision.ts";
 import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
-import { choiceParagraph } from "./choice.ts";
+import { alternativesText, choiceParagraph } from "./choice.ts";
 import { downtimeRangeText } from "./finding.ts";
 import { designName, parameterNames, scenarioPhrase } from "./names.ts";
 import { perPeriod } from "./period.ts";
@@ -31,11 +30,13 @@ export function recommendationSentences(
   const isAllSaid = data.designs.every(
     (design) => recommended.includes(design) || designVerdictOf(design) === "missed",
   );
+  const hasGuess = !data.run.interrupted && recommendation.cases.some(({ guess }) => guess);
   const opening =
-    recommended.length === 0
+    recommended.length === 0 && !hasGuess
       ? [meetingSentence(data), noChoiceSentence(data, recommendation)]
       : [choiceParagraph(data, recommendation), isAllSaid ? undefined : meetingSentence(data)];
-  return [...opening, missingSentence(data)].flatMap((each) => each ?? []);
+  const byGuess = missedByGuessSentences(recommendation.cases, (numbers) => alternativesText(data, numbers));
+  return [...opening, missingSentence(data), byGuess].flatMap((each) => each ?? []);
 }
 
 function designsWith({ designs }: SweepReportData, verdict: string): DesignResult[] {
@@ -121,6 +122,8 @@ function noChoiceSentence(data: SweepReportData, recommendation: SweepRecommenda
     return data.run.replications.per_point < REPLICATIONS_TO_DECIDE_MIN
       ? `A verdict needs --replications ${REPLICATIONS_TO_DECIDE_MIN} or more.`
       : `${data.run.unknowns ? "Narrower parameter ranges" : "More --replications"} may decide it.`;
+  if (cases.length === 0 && !conditions)
+    return "A sampled sweep recommends no design. To choose one, list the values, or add --select.";
   if (cases.every(({ designs }) => designs.length === 1))
     return conditions
       ? `No design is recommended, because they differ in ${conditions}, which you cannot choose.`

@@ -1,6 +1,7 @@
 /** The sentences that follow the table of a sweep: caveats, other services and omissions. */
 
-import { designVerdictOf, leadingDesignsOf } from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { designVerdictOf } from "../../../analysis/study/decision/design.ts";
+import { leadingDesignsOf } from "../../../analysis/sweep/conclusions/recommendation.ts";
 import { conditionsOf } from "../../../analysis/sweep/parameters/conditions.ts";
 import { formatCountWithNoun, formatWholePercent } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";

@@ -1,6 +1,7 @@
 /** Sorts the warnings of a sweep by whether they could change the choice of a design. */
 
-import { designVerdictOf, leadingDesignsOf } from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { designVerdictOf } from "../../../analysis/study/decision/design.ts";
+import { leadingDesignsOf } from "../../../analysis/sweep/conclusions/recommendation.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { formatCountWithNoun } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";

@@ -5,7 +5,8 @@
  * may miss its nominal value by 4 standard errors.
  */
 import { beforeAll, describe, expect, it } from "vitest";
-import { compareVariants, type Difference } from "../../../../src/analysis/compare/comparison.ts";
+import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
+import type { Difference } from "../../../../src/analysis/study/differences/difference.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";

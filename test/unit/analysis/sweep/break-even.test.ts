@@ -15,7 +15,11 @@ function breakEvens(
         .map(([text, rate]) => ({
           values: [`layout-${layout}`, text],
           cost,
-          totalCost: { estimate: cost + price * rate },
+          totalCost: {
+            estimate: cost + price * rate,
+            lower: cost + price * rate - 1.49,
+            upper: cost + price * rate + 1.49,
+          },
           services: [
             {
               downtime: { estimate: hours * HOUR * rate },
@@ -30,9 +34,8 @@ function breakEvens(
     name,
     paths: [name],
   }));
-  const tiedWith = (best, rivals) =>
-    rivals.filter(({ totalCost }) => totalCost.estimate < best.totalCost.estimate + 3);
-  const input = { parameters, kind: "grid", services: ["api"], designs, overloaded: new Set(), tiedWith };
+  const evidence = { differenceOf: () => undefined };
+  const input = { parameters, kind: "grid", services: ["api"], designs, overloaded: new Set(), evidence };
   return recommendDesigns(input).changes.map((change) => change.break_even);
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { foldedInto } from "../../../../src/analysis/study/differences/design-samples.ts";
 import { recommendDesigns } from "../../../../src/analysis/sweep/conclusions/recommendation.ts";
-import { foldedInto } from "../../../../src/analysis/sweep/output/differences.ts";
 import { conditionsOf } from "../../../../src/analysis/sweep/parameters/conditions.ts";
 import { shortestDistinctPathNames } from "../../../../src/analysis/sweep/parameters/names.ts";
 
@@ -40,11 +40,14 @@ function recommended(rows, { overloaded = [], kind = "grid" } = {}) {
       number,
       values: [String(count), mtbf],
       cost: count,
-      totalCost: total && { estimate: total },
-      services: ["met", verdict].map((each) => ({ verdict: each, downtime: { estimate: 1 / count } })),
+      totalCost: total && { estimate: total, lower: total - 0.5, upper: total + 0.5 },
+      services: ["met", verdict].map((each, i) => ({
+        name: ["api", "db"][i],
+        verdict: each,
+        downtime: { estimate: 1 / count },
+      })),
     })),
-    tiedWith: (best, rivals) =>
-      rivals.filter(({ totalCost }) => totalCost.estimate <= best.totalCost.estimate + 1),
+    evidence: { differenceOf: () => undefined },
   });
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { SweepDesignSummary } from "../../../../src/analysis/sweep/designs/candidates.ts";
+import type { DesignSummary } from "../../../../src/analysis/study/design-summary.ts";
 import { createDesignSelector } from "../../../../src/analysis/sweep/selection/selection.ts";
 import type { DesignSelector } from "../../../../src/analysis/sweep/selection/selector.ts";
 import { ciTest } from "../../../support/cases.ts";
@@ -17,7 +17,7 @@ interface TestDesign {
   readonly services: readonly { readonly objective: number; readonly mtbf: number; readonly mttr: number }[];
 }
 
-const candidateOf = ({ cost, services }: TestDesign): SweepDesignSummary => ({
+const candidateOf = ({ cost, services }: TestDesign): DesignSummary => ({
   services: services.map(({ objective }, i) => ({ name: `s${i}`, objective })),
   ...(cost !== undefined && { cost: { total: cost, currency: "EUR", period: YEAR } }),
 });

@@ -1,8 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  reportedServicesOfDesign,
-  summarizeSweepDesign,
-} from "../../../../src/analysis/sweep/designs/candidates.ts";
+import { reportedServicesOfDesign, summarizeDesign } from "../../../../src/analysis/study/design-summary.ts";
 import { DesignAccumulator } from "../../../../src/analysis/sweep/simulation/point-record.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
@@ -28,7 +25,7 @@ services: {web: {needs: host, objective: ${objective}}}
   const simulation = new Simulation(model);
   return Array.from({ length: runs }, (_, seed) => {
     const record = new DesignAccumulator(
-      reportedServicesOfDesign(summarizeSweepDesign(model), ["web"]),
+      reportedServicesOfDesign(summarizeDesign(model), ["web"]),
       summarizeModel(model),
     );
     const sampling = { runner: {} };

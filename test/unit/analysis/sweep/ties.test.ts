@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lowestDowntimeTieOf } from "../../../../src/analysis/sweep/conclusions/ties.ts";
+import { lowestDowntimeTiesOf } from "../../../../src/analysis/sweep/conclusions/ties.ts";
 import { negligibleDowntimeOf } from "../../../../src/metrics/definitions/service/negligible.ts";
 import { NO_PARAMETER_UNCERTAINTY } from "../../../../src/statistics/uncertainty/parameter-uncertainty.ts";
 import { YEAR } from "../../../../src/text/units.ts";
@@ -15,7 +15,6 @@ function design(mean, { swing = 0, slo = undefined, replications = 30, above = 0
   );
   const margins = { below: 0, above: above / YEAR };
   return {
-    number: 0,
     candidate: {},
     replications,
     services: [{ name: "web", thresholds, metrics: { downtime_per_year: { estimate: mean } } }],
@@ -31,7 +30,12 @@ function design(mean, { swing = 0, slo = undefined, replications = 30, above = 0
   };
 }
 
-const tied = (...designs) => lowestDowntimeTieOf(designs, 0, 0.95).designs;
+const tied = (...designs) =>
+  lowestDowntimeTiesOf(
+    designs.map((each, number) => ({ ...each, number })),
+    1,
+    0.95,
+  )[0].designs;
 
 // The standard error of the difference is swing / sqrt(29), and t is 2.045, so the margin is 0.38 swing.
 test.each([

@@ -1,10 +1,12 @@
 /** A test helper that compares the variants of a scenario in this process. */
+
 import { join } from "node:path";
 import picocolors from "picocolors";
+import { recommendVariant } from "../../../../src/analysis/compare/choice.ts";
 import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
 import { conclusionsOfRuns } from "../../../../src/report/views/compare/conclusion.ts";
-import { comparisonHeadline } from "../../../../src/report/views/compare/headline.ts";
+import { comparisonAnswer } from "../../../../src/report/views/compare/headline.ts";
 import { severalRunsOutput } from "../../../../src/report/views/compare/output.ts";
 import type { FinishedRun } from "../../../../src/runner/active-run.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
@@ -17,13 +19,20 @@ export async function compared(folder: string, scenario: string, replications: n
   const finished: FinishedRun[] = [];
   for (const [i, { variant }] of variants.entries())
     finished.push(await runInto(join(folder, `v${i}`), scenario, { name: "base", variant, replications }));
+  const models = variants.map(compile);
   const accumulators = finished.map(({ accumulator }) => accumulator);
-  const differences = compareVariants(accumulators, 0.95, NO_PARAMETER_UNCERTAINTY, variants.map(compile));
+  const differences = compareVariants(accumulators, 0.95, NO_PARAMETER_UNCERTAINTY, models);
   const runs = finished.map(({ result }) => result);
-  const title = comparisonHeadline({ runs, differences });
+  const simulated = finished.map((run, i) => ({
+    ...run,
+    model: models[i],
+    overloadOf: async () => undefined,
+  }));
+  const recommendation = await recommendVariant(simulated, { confidence: 0.95, workers: 1 });
+  const { title, sentences } = comparisonAnswer({ runs, differences, recommendation });
   const printable = runs.map((result) => ({ result, folder, replaced: false }));
   const document = severalRunsOutput(
-    { title, finished: printable, differences, notRun: [], folder: "out" },
+    { title, sentences, recommendation, finished: printable, differences, notRun: [], folder: "out" },
     [],
     {},
   );
@@ -32,6 +41,7 @@ export async function compared(folder: string, scenario: string, replications: n
     runs,
     differences,
     title,
+    recommendation,
     conclusions: conclusionsOfRuns(runs, differences),
     /** The terminal output, with each run of white space replaced by one space. */
     text: screen.replace(/\s+/g, " "),

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import type { Difference } from "../../../../src/analysis/compare/comparison.ts";
+import type { Difference } from "../../../../src/analysis/study/differences/difference.ts";
 import type { ServiceResult } from "../../../../src/metrics/estimates/result.ts";
 import {
   downtimeConclusionsByService,

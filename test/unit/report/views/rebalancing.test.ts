@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { rebalancingRecommendations } from "../../../../src/report/views/compare/recommendation.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { compared } from "./compared.ts";
 
@@ -44,7 +43,7 @@ describe("variants that differ in rebalancing", () => {
     expect(change("unmet_cpu_share", "t2")?.estimate).toBeCloseTo(-1 / 6, 3);
     expect((change("degraded_per_year", "t2")?.estimate ?? 0) / YEAR).toBeCloseTo(-1, 2);
     expect(change("degraded_per_year", "t1")?.verdict).toBe("alike");
-    expect(rebalancingRecommendations(result)).toEqual([
+    expect(result.recommendation.rebalancing).toEqual([
       {
         variant: "t2",
         among: ["base", "t1", "t2", "t5"],
@@ -53,39 +52,27 @@ describe("variants that differ in rebalancing", () => {
         is_settled: true,
       },
     ]);
-    expect(title).toBe("Variant t2 has the recommended rebalancing setting");
+    expect(title).toMatch(/^Build t2, because it has the gentlest rebalancing/);
     expect(text).toContain("Recommended rebalancing: t2. The workload fares worse with base and t1.");
   });
 
   it("recommend no rebalancing where there is no contention", async () => {
     const result = await compared(inFolder(), site(4, drs(5)), 12);
-    expect(rebalancingRecommendations(result)).toMatchObject([{ variant: "base", adequate: ["base", "t5"] }]);
+    expect(result.recommendation.rebalancing).toMatchObject([{ variant: "base", adequate: ["base", "t5"] }]);
   });
 
   it("do not recommend an overloaded variant for lack of replications", async () => {
     const result = await compared(inFolder(), site(6, drs(3)), 2);
-    expect(rebalancingRecommendations(result)).toMatchObject([
+    expect(result.recommendation.rebalancing).toMatchObject([
       { variant: "t3", worse: [], is_settled: false },
     ]);
     expect(result.text).not.toContain("worse with");
   });
 
-  it.each([
-    ["met", ["t5"]],
-    ["undecided", []],
-  ])("with a missed SLO, against one that is %s, count as worse: %j", async (verdict, worse) => {
-    const { runs, differences } = await compared(inFolder(), site(4, drs(5)), 2);
-    const judged = runs.map((result, i) => ({
-      ...result,
-      run: { ...result.run, objectives: [{ service: "shop", verdict: [verdict, "missed"][i] }] },
-    }));
-    expect(rebalancingRecommendations({ runs: judged, differences })).toMatchObject([{ worse }]);
-  });
-
   it("get no recommendation if their hosts differ too", async () => {
     const variant = "other: {clusters.site.rebalancing: drs, clusters.site.hosts.host.count: 3}";
     const result = await compared(inFolder(), site(6, variant), 12);
-    expect(rebalancingRecommendations(result)).toEqual([]);
+    expect(result.recommendation.rebalancing).toEqual([]);
     expect(result.text).toContain("interruption");
   });
 });
@@ -101,7 +88,7 @@ describe("capacity that only avoids degraded time", () => {
         /larger costs 100 EUR more .* Service shop is degraded \d+ h .*longer in base than in larger/,
       );
       expect(conclusions[0].sentences.at(-1)).toMatch(/degraded .* longer per year in base than in larger/);
-      expect(title).toMatch(/larger has the lower degraded time|base is degraded longer/);
+      expect(title).toMatch(/build base for a lower cost, or larger for less degraded time/);
     },
   );
 });

@@ -1,18 +1,16 @@
-/**
- * Summarizes the model of each design point of a sweep. The full models are built only when they are
- * simulated.
- */
+/** Summarizes the model of each design of a study, which may have too many to keep them all. */
 
-import { costTotals } from "../../../metrics/definitions/cost.ts";
-import type { Slo } from "../../../metrics/definitions/service/thresholds.ts";
-import { isScriptOnly } from "../../../model/injection/without-random-faults.ts";
-import type { Model } from "../../../model/model.ts";
-import { hasObjective, pickSloFields, type ServiceObjectives } from "../../../model/services.ts";
-import type { UncertainParameter } from "../../../model/uncertainty/uncertain-parameters.ts";
-import { groupByKey } from "../../../text/format/grouped.ts";
+import { costTotals } from "../../metrics/definitions/cost.ts";
+import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
+import { isRebalanced } from "../../model/clusters.ts";
+import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
+import type { Model } from "../../model/model.ts";
+import { hasObjective, pickSloFields, type ServiceObjectives } from "../../model/services.ts";
+import type { UncertainParameter } from "../../model/uncertainty/uncertain-parameters.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 
 /** The services, SLOs and cost of one design point. */
-export interface SweepDesignSummary {
+export interface DesignSummary {
   readonly services: readonly (ServiceObjectives & {
     readonly name: string;
     readonly oneOf?: string;
@@ -22,6 +20,9 @@ export interface SweepDesignSummary {
   readonly observed: number;
   /** Whether all failures are scripted. */
   readonly isScripted?: boolean;
+  readonly instances: number;
+  /** A text that is equal for designs whose clusters rebalance alike. */
+  readonly rebalancing: string;
   /** The uncertain parameters, if there are any. */
   readonly unknowns?: readonly UncertainParameter[];
   /** The cost excluding optional items, or undefined if the scenario specifies no costs. */
@@ -37,7 +38,7 @@ export interface ReportedService extends ServiceObjectives {
   readonly index: number;
 }
 
-export function summarizeSweepDesign(model: Model): SweepDesignSummary {
+export function summarizeDesign(model: Model): DesignSummary {
   const { services, cost } = model;
   return {
     services: services.map((service, index) => ({
@@ -48,6 +49,10 @@ export function summarizeSweepDesign(model: Model): SweepDesignSummary {
     })),
     observed: model.horizon - model.warmUp,
     isScripted: isScriptOnly(model),
+    instances: model.instances.length,
+    rebalancing: JSON.stringify(
+      model.clusters.map((cluster) => isRebalanced(cluster) && cluster.rebalancing),
+    ),
     unknowns: model.unknowns?.inputs,
     cost: cost?.items.length ? { total: costTotals(cost).least } : undefined,
     costUnit: cost && { currency: cost.currency, period: cost.period },
@@ -55,7 +60,7 @@ export function summarizeSweepDesign(model: Model): SweepDesignSummary {
 }
 
 /** Returns the uncertain parameters of all designs, each with the first range that it has. */
-export function uncertainParametersOf(candidates: readonly SweepDesignSummary[]): UncertainParameter[] {
+export function uncertainParametersOf(candidates: readonly DesignSummary[]): UncertainParameter[] {
   const all = candidates.flatMap(({ unknowns = [] }) => unknowns);
   return groupByKey(all, ({ name }) => name).map(([, [first]]) => first);
 }
@@ -64,7 +69,7 @@ export function uncertainParametersOf(candidates: readonly SweepDesignSummary[])
  * Returns the names of the services by which designs qualify: those that exist at every design point and have
  * an SLO at one or more. If none has an SLO, it returns all services that exist at every design point.
  */
-export function judgedServiceNames(candidates: readonly SweepDesignSummary[]): string[] {
+export function judgedServiceNames(candidates: readonly DesignSummary[]): string[] {
   const everywhere = candidates[0].services
     .map(({ name }) => name)
     .filter((name) => candidates.every(({ services }) => services.some((other) => other.name === name)));
@@ -75,7 +80,7 @@ export function judgedServiceNames(candidates: readonly SweepDesignSummary[]): s
 }
 
 /** Returns the judged services, followed by the others that every design has and that have a price in any. */
-export function reportedServiceNames(candidates: readonly SweepDesignSummary[]): string[] {
+export function reportedServiceNames(candidates: readonly DesignSummary[]): string[] {
   const priced = new Set(
     candidates.flatMap(({ services }) => services.flatMap(({ name, isPriced }) => (isPriced ? name : []))),
   );
@@ -86,7 +91,7 @@ export function reportedServiceNames(candidates: readonly SweepDesignSummary[]):
 
 /** Returns the services `names` of one design point, followed by its others that have an SLO or a price. */
 export function reportedServicesOfDesign(
-  { services }: SweepDesignSummary,
+  { services }: DesignSummary,
   names: readonly string[],
 ): ReportedService[] {
   const others = services
@@ -104,9 +109,11 @@ export function isLongRunAvailabilitySlo({ measure, budget }: Slo): boolean {
 }
 
 /** Returns the services `names` of one design point, followed by its others that have an SLO. */
-export function judgedServicesOfDesign(
-  design: SweepDesignSummary,
-  names: readonly string[],
-): ReportedService[] {
+export function judgedServicesOfDesign(design: DesignSummary, names: readonly string[]): ReportedService[] {
   return reportedServicesOfDesign(design, names).filter((each, i) => i < names.length || hasObjective(each));
+}
+
+/** Returns, as text, everything that `model` simulates except for its rebalancing. */
+export function siteOf({ name, title, cost, unknowns, clusters, ...site }: Model): string {
+  return JSON.stringify([site, unknowns?.inputs, clusters.map(({ rebalancing, ...cluster }) => cluster)]);
 }

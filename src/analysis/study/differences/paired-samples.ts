@@ -1,8 +1,8 @@
 /** Turns the replications of two variants into one row of differences.arrow. */
 
-import type { ServiceRecords } from "../../metrics/accumulators/run-accumulator.ts";
-import { costTotals, downtimeCostsPerSecond } from "../../metrics/definitions/cost.ts";
-import type { ConfidenceIntervalOptions } from "../../metrics/definitions/estimators.ts";
+import type { ServiceRecords } from "../../../metrics/accumulators/run-accumulator.ts";
+import { costTotals, downtimeCostsPerSecond } from "../../../metrics/definitions/cost.ts";
+import type { ConfidenceIntervalOptions } from "../../../metrics/definitions/estimators.ts";
 import {
   type AccountMargins,
   accountMargins,
@@ -10,25 +10,23 @@ import {
   markWidenedForUnseenFailures,
   NO_ACCOUNT_MARGINS,
   widenedByMargins,
-} from "../../metrics/definitions/service/account-margins.ts";
-import { negligibleDowntimeOf } from "../../metrics/definitions/service/negligible.ts";
-import { slosOf } from "../../metrics/definitions/service/thresholds.ts";
-import { pairedDifference } from "../../statistics/paired-difference.ts";
-import { asExact } from "../../statistics/qualifiers.ts";
-import { sumBy } from "../../statistics/sum.ts";
-import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
-import { normalizeRow } from "../../tables/row.ts";
-import type { RowOf } from "../../tables/table.ts";
-import { DIFFERENCES_TABLE } from "../../tables/tables.ts";
+} from "../../../metrics/definitions/service/account-margins.ts";
+import { negligibleDowntimeOf } from "../../../metrics/definitions/service/negligible.ts";
+import { slosOf } from "../../../metrics/definitions/service/thresholds.ts";
+import { pairedDifference } from "../../../statistics/paired-difference.ts";
+import { asExact } from "../../../statistics/qualifiers.ts";
+import { sumBy } from "../../../statistics/sum.ts";
+import { meansByParameterSampleHalf } from "../../../statistics/uncertainty/parameter-samples.ts";
+import { normalizeRow } from "../../../tables/row.ts";
+import { DIFFERENCES_TABLE } from "../../../tables/tables.ts";
 import { type AttributedRecords, COMPARED_SERVICE_METRICS, type ComparedMetric } from "./compared-metrics.ts";
+import type { Difference } from "./difference.ts";
 import {
   type UnseenFailureBounds,
   unseenFailureBounds,
   unseenFailureCostBounds,
   unseenFailureMargins,
 } from "./unseen-differences.ts";
-
-type Difference = RowOf<typeof DIFFERENCES_TABLE>;
 
 /**
  * One variant's data for a metric that is being compared. `values` holds each replication's total divided by

@@ -1,22 +1,22 @@
 /** The metrics on which variants are compared. Each yields one value per replication. */
 
-import type { DataLossAccumulator } from "../../metrics/accumulators/loss-accumulator.ts";
+import type { DataLossAccumulator } from "../../../metrics/accumulators/loss-accumulator.ts";
 import type {
   ActivityColumn,
   RunAccumulator,
   ServiceRecords,
-} from "../../metrics/accumulators/run-accumulator.ts";
-import type { WidenedQuantity } from "../../metrics/definitions/service/account-margins.ts";
+} from "../../../metrics/accumulators/run-accumulator.ts";
+import type { WidenedQuantity } from "../../../metrics/definitions/service/account-margins.ts";
 import {
   breachSharesByReplication,
   sloBreachFinderOf,
-} from "../../metrics/definitions/service/breach-chances.ts";
-import { exceedancePseudoValues } from "../../metrics/definitions/service/exceedance-chance.ts";
-import type { UnseenFailure } from "../../metrics/definitions/service/open-entries.ts";
-import { electionsByReplication } from "../../metrics/estimates/quorums.ts";
-import { momentsOf } from "../../statistics/moments.ts";
-import { formatErrorBudgetSlo } from "../../text/format/objective.ts";
-import { YEAR } from "../../text/units.ts";
+} from "../../../metrics/definitions/service/breach-chances.ts";
+import { exceedancePseudoValues } from "../../../metrics/definitions/service/exceedance-chance.ts";
+import type { UnseenFailure } from "../../../metrics/definitions/service/open-entries.ts";
+import { electionsByReplication } from "../../../metrics/estimates/quorums.ts";
+import { momentsOf } from "../../../statistics/moments.ts";
+import { formatErrorBudgetSlo } from "../../../text/format/objective.ts";
+import { YEAR } from "../../../text/units.ts";
 
 export type AttributedRecords = ServiceRecords & Pick<RunAccumulator, "attributed">;
 
@@ -145,7 +145,7 @@ export const COMPARED_DATA_LOSS_METRICS = {
   },
 } satisfies Record<string, LossComparand>;
 
-type PlatformRecords = ServiceRecords & Pick<RunAccumulator, "activity" | "quorums">;
+export type PlatformRecords = ServiceRecords & Pick<RunAccumulator, "activity" | "quorums">;
 
 interface PlatformComparand {
   readonly label: string;

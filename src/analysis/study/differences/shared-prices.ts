@@ -1,5 +1,5 @@
 /** Limits the total cost of a design to the services that it shares with those that it is compared to. */
-import type { ServiceRecords } from "../../metrics/accumulators/run-accumulator.ts";
+import type { ServiceRecords } from "../../../metrics/accumulators/run-accumulator.ts";
 
 /**
  * Returns the names of the priced services that a total leaves out, because some designs lack them. If the

@@ -2,14 +2,14 @@
  * Widens the difference between two variants to allow for failures that did not occur in their plain Monte
  * Carlo runs.
  */
-import type { ServiceRecords } from "../../metrics/accumulators/run-accumulator.ts";
-import type { AccountMargins } from "../../metrics/definitions/service/account-margins.ts";
+import type { ServiceRecords } from "../../../metrics/accumulators/run-accumulator.ts";
+import type { AccountMargins } from "../../../metrics/definitions/service/account-margins.ts";
 import {
   isSignificantWidening,
   type UnseenFailure,
   unseenFailures,
-} from "../../metrics/definitions/service/open-entries.ts";
-import type { Interval } from "../../statistics/interval.ts";
+} from "../../../metrics/definitions/service/open-entries.ts";
+import type { Interval } from "../../../statistics/interval.ts";
 
 /**
  * The most that each unseen failure could add to a metric, keyed by the name of its cause so that it can be
