@@ -77,6 +77,8 @@ const CHANGE = SAVING.extend({
   patch: PATCH,
   setting: SETTING,
   side_effects: z.string(),
+  /** With the status `rests-on-guess`, the key of the assumed component. */
+  guess: z.string().optional(),
   /** What the change needs in order to be safe. */
   precondition: z.string().optional(),
   /**
@@ -181,6 +183,8 @@ export const ADVICE_MANIFEST = z.object({
       with_plan: VERDICT.nullable(),
       /** Present if other plausible values of the assumed rates and times could reverse `verdict`. */
       reversible: z.literal(true).optional(),
+      /** Present if the SLO is missed only because of an assumed component: the key of that component. */
+      guess: z.string().optional(),
     }),
   ),
   /** The risks that remain after the plan. Absent in advice stored by version 0.3.0. */

@@ -19,6 +19,8 @@ export interface ChangeOutsidePlan extends MeasuredChange {
   readonly afterSteps: number;
   /** The plan steps that already remove the downtime that this change would save. */
   readonly overlaps?: readonly ChangeCandidate[];
+  /** The key of the assumed component without whose failures the change would not be recommended. */
+  readonly guess?: string;
 }
 
 /** A design with its saving and its SLO verdicts. */
@@ -39,6 +41,8 @@ export interface ChangeSetsMeetingSlos {
   readonly fewest?: ChangeSet;
   /** If no set suffices, the evaluation of the design that comes closest. */
   readonly closest?: DesignEvaluation;
+  /** If no set suffices, the changes that meet the missed SLOs that can be met. */
+  readonly partial?: readonly AppliedChange[];
 }
 
 export interface HostReduction extends DesignAssessment {
@@ -107,6 +111,7 @@ export const HELPFUL_CHANGE_STATUSES: readonly ChangeStatus[] = [
   "too-costly",
   "breaks-slo",
   "unplanned",
+  "rests-on-guess",
 ];
 
 /** A change counts as protecting data if it prevents at least this share of the data loss. */
@@ -131,6 +136,7 @@ export function confirmedStatusOf(
   saving: DowntimeSaving,
   threshold: number,
 ): ChangeStatus {
+  if (status === "rests-on-guess") return status;
   const holds =
     status === "protects-data" ? Number(saving.data?.estimate) > 0 : isSignificantSaving(saving, threshold);
   if (holds) return status;

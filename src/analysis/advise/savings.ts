@@ -1,5 +1,7 @@
 /** Estimates what one design saves compared with another, from paired replications. */
+
 import { costTotals } from "../../metrics/definitions/cost.ts";
+import type { GuessedDowntime } from "../../metrics/estimates/result.ts";
 import { simulatesDataLoss } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
@@ -53,6 +55,10 @@ export interface DowntimeSaving {
    * saving was not estimated.
    */
   readonly isBound?: true;
+  /**
+   * The part of `weighted` that comes from the failures of assumed components, and the key of the main one.
+   */
+  readonly guessed?: GuessedDowntime;
   readonly replications: number;
   readonly isConfirmed: boolean;
 }
@@ -110,6 +116,7 @@ export function savingBetween(
     ),
     weighted: weighted.whole,
     weightedAtLeast: weighted.sampling.lower,
+    guessed: isConfirmed ? guessedSavingBetween(before, after, targets) : undefined,
     data: simulatesDataLoss(before.model.services)
       ? saved((evaluation) => evaluation.dataLosses(replications)).whole
       : undefined,
@@ -163,4 +170,14 @@ export function addedCostOf(changes: readonly AppliedChange[]): number | undefin
     total += added;
   }
   return total;
+}
+
+function guessedSavingBetween(
+  before: DesignEvaluation,
+  after: DesignEvaluation,
+  targets: TargetServices,
+): GuessedDowntime | undefined {
+  const [from, to] = [before, after].map((evaluation) => evaluation.guessedDowntime(targets));
+  const saved = (from?.downtime_s_per_year ?? 0) - (to?.downtime_s_per_year ?? 0);
+  return from && saved > 0 ? { ...from, downtime_s_per_year: saved } : undefined;
 }

@@ -1,6 +1,7 @@
 /** Searches for the cheapest set of changes that meets every SLO, and for the set with the fewest changes. */
 
 import {
+  breaksSlo,
   isOverErrorBudget,
   type SloStatus,
   type SloStatuses,
@@ -100,11 +101,36 @@ export async function searchChangeSetsMeetingSlos(
   if (!now.some(isOverErrorBudget) && (meeting.length === 0 || !(await search.isMet(meeting[0]))))
     return undefined;
   if (meeting.length === 0)
-    return { closest: screening.whole.experiment.evaluationOf(await search.closestOf(wholes)) };
+    return {
+      closest: screening.whole.experiment.evaluationOf(await search.closestOf(wholes)),
+      partial: await changesMeetingSomeSlos(screening, now, wholes),
+    };
   return {
     cheapest: await search.setOf(meeting.toSorted(byCost)[0]),
     fewest: await search.setOf(meeting.toSorted(bySize)[0]),
   };
+}
+
+/**
+ * Returns the fewest changes of one of `chains` that meet as many missed SLOs as any does, and break none.
+ */
+async function changesMeetingSomeSlos(
+  screening: ChangeScreener,
+  now: SloStatuses,
+  chains: readonly Chain[],
+): Promise<Chain | undefined> {
+  let best: { chain: Chain; fixed: number[] } | undefined;
+  for (const chain of chains.filter(({ length }) => length > 0)) {
+    const last = chain[chain.length - 1];
+    const after = await screening.sloStatusesOf(last.after);
+    const fixed = [...now.keys()].filter((slo) => now[slo].verdict === "missed" && after[slo].use < 1);
+    const isBetter = fixed.length > (best?.fixed.length ?? 0);
+    if (isBetter && !breaksSlo(now, after) && !blocksRolloutOrPlacement(last)) best = { chain, fixed };
+  }
+  if (best === undefined) return undefined;
+  const { chain, fixed } = best;
+  const search = new SetSearch(screening, now, (slo) => fixed.includes(slo) || !isOverErrorBudget(now[slo]));
+  return (await search.firstMeeting([chain])) && search.reduced(chain);
 }
 
 /**
@@ -135,7 +161,11 @@ class SetSearch {
    */
   readonly #effects = new Map<ChangeCandidate, readonly number[]>();
 
-  constructor(screening: ChangeScreener, now: SloStatuses) {
+  /** Returns whether a set has to meet the SLO with an index. */
+  readonly #isWanted: (slo: number) => boolean;
+
+  constructor(screening: ChangeScreener, now: SloStatuses, isWanted = (_slo: number): boolean => true) {
+    this.#isWanted = isWanted;
     this.#screening = screening;
     this.#now = now;
   }
@@ -260,7 +290,8 @@ class SetSearch {
 
   async #judge(chain: Chain): Promise<"met" | "probable" | "missed"> {
     if (chain.length === 0 || blocksRolloutOrPlacement(chain[chain.length - 1])) return "missed";
-    const sloStatuses = await this.#screening.sloStatusesOf(this.#designOf(chain), true);
+    const all = await this.#screening.sloStatusesOf(this.#designOf(chain), true);
+    const sloStatuses = all.filter((_, slo) => this.#isWanted(slo));
     return worstSloVerdict(sloStatuses) === "met"
       ? "met"
       : sloStatuses.some(isOverErrorBudget)

@@ -78,11 +78,12 @@ export function summarizeAdvice(
       ? []
       : findings.candidates.flatMap(({ id, title }) => (measured.has(id) ? [] : title)),
     objectives: (verdicts.get(baseline) ?? (now ? sloStatusesOf(now, confidence) : [])).map(
-      ({ service, objective, verdict }, i) => ({
+      ({ service, objective, verdict, guess }, i) => ({
         service: model.services[service].name,
         objective,
         verdict,
         with_plan: withPlan?.[i].verdict ?? null,
+        ...(verdict === "missed" && guess && { guess }),
         ...(verdict !== "undecided" &&
           now &&
           sloStatusesOf(now, confidence)[i].isInDoubt && { reversible: true as const }),
@@ -116,7 +117,7 @@ function describeChange(
   { plan, hazards }: AdviceSearchState,
   targets: SavingTargets,
 ): AdvisedChange {
-  const { candidate, saving, status, afterSteps, overlaps = [] } = change;
+  const { candidate, saving, status, afterSteps, overlaps = [], guess } = change;
   const { id, entry, title, kind, patch, setting, hazard, precondition } = candidate;
   const [stopped] = saving.isBound ? [] : findBlockedOperations(change.after);
   const added = hazards.get(id);
@@ -146,6 +147,7 @@ function describeChange(
     patch,
     setting,
     side_effects: entry.sideEffects,
+    ...(guess && { guess }),
     ...(precondition && { precondition }),
     ...(stopped && { stops_work: stopped.reason }),
   };

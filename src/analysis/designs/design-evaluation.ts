@@ -5,11 +5,14 @@ import {
 } from "../../engine/rare-events/branching/branch-plan.ts";
 import { withSettledPlacements } from "../../engine/settling/settling.ts";
 import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
+import { guessedDowntimeOf } from "../../metrics/estimates/guessed-downtime.ts";
+import type { GuessedDowntime } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import { Evaluation } from "../../runner/evaluation/evaluation.ts";
 import { runAccumulatorFor } from "../../runner/evaluation/run-result.ts";
 import type { SamplingSetup } from "../../runner/method.ts";
 import { momentsOf } from "../../statistics/moments.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { DATA_LOSSES_TABLE } from "../../tables/tables.ts";
@@ -71,6 +74,21 @@ export class DesignEvaluation extends Evaluation<RunAccumulator> {
   /** Returns the mean downtime per year of one service in the first `count` replications. */
   downtimeOf(service: number, count = this.replications): number {
     return momentsOf(this.downtimes({ services: [service], weights: [1] }, count)).mean;
+  }
+
+  /** Returns the weighted downtime from the failures of assumed components, and the key of the main one. */
+  guessedDowntime({
+    services,
+    weights,
+  }: Pick<TargetServices, "services" | "weights">): GuessedDowntime | undefined {
+    const found = services
+      .flatMap((service, i) => {
+        const guessed = guessedDowntimeOf(this.accumulator, service);
+        return guessed ? { setting: guessed.setting, seconds: weights[i] * guessed.downtime_s_per_year } : [];
+      })
+      .sort((a, b) => b.seconds - a.seconds);
+    if (found.length === 0) return undefined;
+    return { setting: found[0].setting, downtime_s_per_year: sumBy(found, ({ seconds }) => seconds) };
   }
 
   /** Returns the seconds of writes lost per year in each of the first `count` replications. */

@@ -7,6 +7,7 @@ import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { unavailabilitiesOfRun } from "../../metrics/definitions/service/unavailability.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
+import { guessedDowntimeOf, verdictWithoutGuesses } from "../../metrics/estimates/guessed-downtime.ts";
 import { isSloWithinPlausibleRange } from "../../metrics/estimates/verdict-doubts.ts";
 import { hasObjective } from "../../model/services.ts";
 import { confidenceOfLook } from "../../runner/evaluation/needed.ts";
@@ -26,6 +27,8 @@ export interface SloStatus {
   readonly strandedUse: number;
   /** Whether other plausible values of the assumed rates and repair times would reverse the verdict. */
   readonly isInDoubt?: boolean;
+  /** Set if the SLO would be met without the failures of an assumed component: the key of that component. */
+  readonly guess?: string;
 }
 
 /** The status of every SLO, in the same order for all designs. */
@@ -57,6 +60,7 @@ export function sloStatusesOf(evaluation: DesignEvaluation, confidence: number):
         assumptions: estimateAssumptionEffects(accumulator, service, unavailabilities[service], confidence),
       },
     );
+    const guessed = guessedDowntimeOf(accumulator, service);
     return estimates.thresholds.map((slo): SloStatus => {
       const { words, verdict, reached, limit } = slo;
       const use = reached === undefined ? 0 : (1 - reached.estimate) / Math.max(limit, Number.EPSILON);
@@ -67,6 +71,8 @@ export function sloStatusesOf(evaluation: DesignEvaluation, confidence: number):
         use,
         strandedUse: strandedUseOf(slo, accumulator.services[service]),
         isInDoubt: isSloWithinPlausibleRange(estimates, slo),
+        guess:
+          verdictWithoutGuesses({ ...estimates, guessed }, slo) === verdict ? undefined : guessed?.setting,
       };
     });
   });

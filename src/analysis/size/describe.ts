@@ -1,6 +1,6 @@
 /** Converts a design and its evaluation to plain data, and to the rows of sizes.arrow. */
 
-import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import type { SIZED_DESIGNS_TABLE } from "../../tables/schemas/sizes.ts";
 import type { DesignEvaluation } from "../designs/design-evaluation.ts";
@@ -13,11 +13,11 @@ import {
 } from "../designs/figures.ts";
 import { isOverErrorBudget, sloStatusesOf, worstSloVerdict } from "../designs/slo-status.ts";
 import { weightedServicesOfSampledVms } from "./average-vm.ts";
-import { comparedDowntime, subtractEstimates } from "./differences.ts";
+import { comparedDowntime, negligibleChangeOf, subtractEstimates } from "./differences.ts";
 import { describeHardware, type HardwareDescriptionContext } from "./hardware.ts";
 import { type PlatformEvaluatorOptions, serviceIndexesIn } from "./measurement.ts";
 import type { DesignWithLimitingChecks } from "./minimum.ts";
-import { limitingChecksText, type SizedDesign, type Sizing } from "./sizing.ts";
+import { isSignificantDowntimeChange, limitingChecksText, type SizedDesign, type Sizing } from "./sizing.ts";
 
 export interface DesignDescriptionContext extends PlatformEvaluatorOptions, HardwareDescriptionContext {
   readonly today: DesignEvaluation;
@@ -47,6 +47,8 @@ export function describeSizedDesign(
         confidence,
       ) as StoredEstimate,
   );
+  const guessed = evaluation.guessedDowntime({ services, weights: services.map(() => 1) });
+  const hopeful = sloStatuses.map(({ verdict, guess }) => ({ verdict: guess ? ("met" as const) : verdict }));
   const hasAverage = [evaluation, today].every(
     ({ model }) => weightedServicesOfSampledVms(model).services.length > 0,
   );
@@ -70,6 +72,8 @@ export function describeSizedDesign(
     })),
     downtime_s_per_year: downtime,
     change_s_per_year: evaluation === today ? null : subtractEstimates(downtime, now),
+    negligible_s_per_year: negligibleChangeOf(evaluation, services),
+    ...(guessed && { guessed: { ...guessed, verdict: overallVerdict(hopeful) } }),
     verdict: sloStatuses.length === 0 ? null : worstSloVerdict(sloStatuses),
     ...(sloStatuses.some(({ verdict, isInDoubt }) => isInDoubt && verdict !== "undecided") && {
       verdict_reversible: true as const,
@@ -92,12 +96,14 @@ function orderOf(
   { earlier, services, confidence }: DesignDescriptionContext,
 ): SizedDesign["order"] {
   return [...earlier].flatMap(([than, other]) => {
-    const { estimate, lower, upper } = subtractEstimates(
+    const change = subtractEstimates(
       downtime,
       summedDowntimeEstimate(other, { services: serviceIndexesIn(other, services) }, confidence)!,
     );
-    if (!(Number(lower) > 0 || Number(upper) < 0) || Math.abs(estimate) < ANNUAL_DOWNTIME_FLOOR) return [];
-    const [better, worse] = (estimate < 0 ? [evaluation, other] : [other, evaluation]).map((each) =>
+    const negligible = negligibleChangeOf(evaluation, serviceIndexesIn(evaluation, services));
+    if (!isSignificantDowntimeChange({ change_s_per_year: change, negligible_s_per_year: negligible }))
+      return [];
+    const [better, worse] = (change.estimate < 0 ? [evaluation, other] : [other, evaluation]).map((each) =>
       each.accumulator.responseOf(serviceIndexesIn(each, services)),
     );
     const holds = isRobustlyBetter(better, worse, confidence);

@@ -1,7 +1,10 @@
 /**
  * Compares the downtime of a design with that of today's design, and finds the main cause of the difference.
  */
+
 import { estimateShareOfTime } from "../../metrics/definitions/estimators.ts";
+import { negligibleDowntimeOf } from "../../metrics/definitions/service/negligible.ts";
+import { slosOf } from "../../metrics/definitions/service/thresholds.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { sumBy } from "../../statistics/sum.ts";
@@ -43,8 +46,12 @@ export function comparedDowntime(
     return toStoredEstimate(widenedForUnsampledHarm(scaleInterval(share, YEAR), servicesOf, each));
   });
   const change = evaluation === today ? null : subtractEstimates(after, before);
-  const figures = { downtime_s_per_year: after, change_s_per_year: change };
-  if (change === null || !isSignificantDowntimeChange(change)) return { ...figures, main_cause: null };
+  const figures = {
+    downtime_s_per_year: after,
+    change_s_per_year: change,
+    negligible_s_per_year: negligibleChangeOf(evaluation, servicesOf(evaluation).services),
+  };
+  if (change === null || !isSignificantDowntimeChange(figures)) return { ...figures, main_cause: null };
   const changes = clusters.flatMap((cluster) => {
     const [now, old] = [evaluation, today].map((each) => yearlyCauses(each, servicesOf(each, cluster)));
     return [...new Set([...now.keys(), ...old.keys()])].map((cause) => {
@@ -57,6 +64,11 @@ export function comparedDowntime(
   });
   const [first] = changes.sort((a, b) => b.least - a.least);
   return { ...figures, main_cause: first?.least > 0 ? first.main : null };
+}
+
+/** Returns the smallest difference in downtime that matters to any of `services`, in seconds per year. */
+export function negligibleChangeOf({ model }: DesignEvaluation, services: readonly number[]): number {
+  return negligibleDowntimeOf(services.flatMap((service) => slosOf(model.services[service])));
 }
 
 const BATCHES = 12;

@@ -4,6 +4,7 @@
  */
 
 import { z } from "zod";
+import { negligibleDowntimeOf } from "../../metrics/definitions/service/negligible.ts";
 import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
 import { TRANSLATION_NOTE_KINDS } from "../../scenario/translation/draft.ts";
 import { DOMINANT_CAUSE_SCHEMA, SEARCH_MANIFEST_FIELDS, STORED_ESTIMATE_SCHEMA } from "../designs/figures.ts";
@@ -94,6 +95,8 @@ const ACCOUNT_ROW = z.object({
 });
 
 const COMPARED = z.object({
+  /** The change that is too small to matter. Stored since 0.12.0. */
+  negligible_s_per_year: z.number().optional(),
   downtime_s_per_year: STORED_ESTIMATE_SCHEMA,
   change_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
   /**
@@ -161,6 +164,17 @@ const DESIGN = z.object({
    */
   downtime_s_per_year: STORED_ESTIMATE_SCHEMA,
   change_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
+  negligible_s_per_year: COMPARED.shape.negligible_s_per_year,
+  /**
+   * The part of the downtime from assumed components, the key of the main one, and the verdict without it.
+   */
+  guessed: z
+    .object({
+      setting: z.string(),
+      downtime_s_per_year: z.number(),
+      verdict: z.enum(["met", "missed", "undecided"]).optional(),
+    })
+    .optional(),
   /** The worst verdict on any SLO, or null without SLOs. */
   verdict: z.enum(["met", "missed", "undecided"]).nullable(),
   /** Present if other plausible values of the assumed rates and repair times could reverse an SLO verdict. */
@@ -219,13 +233,13 @@ export type FailureTestOutcome = z.infer<typeof TRIED>;
 export type ReconciliationRow = z.infer<typeof ACCOUNT_ROW>;
 export type ComparedDowntime = z.infer<typeof COMPARED>;
 
-/** Returns whether a change of downtime is at least a second a year, and its interval excludes 0. */
+/** Returns whether the interval of a change in downtime excludes 0, and the change is not negligible. */
 export function isSignificantDowntimeChange({
-  estimate,
-  lower,
-  upper,
-}: z.infer<typeof STORED_ESTIMATE_SCHEMA>): boolean {
-  return (Number(lower) > 0 || Number(upper) < 0) && Math.abs(estimate) >= 1;
+  change_s_per_year: change,
+  negligible_s_per_year: negligible = negligibleDowntimeOf([]),
+}: Pick<ComparedDowntime, "change_s_per_year" | "negligible_s_per_year">): boolean {
+  if (change === null) return false;
+  return (Number(change.lower) > 0 || Number(change.upper) < 0) && Math.abs(change.estimate) >= negligible;
 }
 
 /**

@@ -58,6 +58,7 @@ export function rankedDesignsOf(designs: readonly StudiedDesign[]): RankedDesign
 
 function rankedServiceOf(service: StudiedService): RankedService {
   const { name, metrics, objective, thresholds, costOfDowntime, guessed } = service;
+  const hopeful = thresholds.map((slo) => ({ verdict: verdictWithoutGuesses(service, slo) }));
   return {
     name,
     downtime: metrics.downtime_per_year,
@@ -65,7 +66,7 @@ function rankedServiceOf(service: StudiedService): RankedService {
     target: objective?.availability,
     verdict: overallVerdict(thresholds),
     negligible: negligibleDowntimeOf(thresholds),
-    guessed: guessed && { ...guessed, verdict: verdictWithoutGuesses(service) },
+    guessed: guessed && { ...guessed, verdict: overallVerdict(hopeful) },
   };
 }
 

@@ -4,7 +4,7 @@ import { sumBy } from "../../statistics/sum.ts";
 import { YEAR } from "../../text/units.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 import type { SloVerdict } from "../definitions/service/objective.ts";
-import { overallVerdict, type SloWithVerdict } from "../definitions/service/thresholds.ts";
+import type { SloWithVerdict } from "../definitions/service/thresholds.ts";
 import type { GuessedDowntime, ServiceEstimates } from "./result.ts";
 
 /** From this share of a service's downtime, an assumed component gets a warning, and may decide any SLO. */
@@ -36,14 +36,11 @@ export function isMissedByGuess({ guessed, metrics }: ServiceEstimates, slo: Slo
   return recovery?.kind !== "rpo" && share > GUESSED_SHARE_MIN;
 }
 
-/** Returns the most hopeful verdict on all SLOs of a service without the downtime of assumed components. */
-export function verdictWithoutGuesses(service: ServiceEstimates): SloVerdict | undefined {
+/** Returns the most hopeful verdict on an SLO without the downtime of assumed components. */
+export function verdictWithoutGuesses(service: ServiceEstimates, slo: SloWithVerdict): SloVerdict {
+  const { verdict, measure, reached, limit, hasUnmodeledCauses } = slo;
   const share = (service.guessed?.downtime_s_per_year ?? 0) / YEAR;
-  const isMet = (slo: SloWithVerdict): boolean => {
-    const { verdict, measure, reached, limit, hasUnmodeledCauses } = slo;
-    if (verdict !== "undecided") return isMissedByGuess(service, slo);
-    const isShown = measure === "downtime" && reached !== undefined && 1 - reached.lower - share <= limit;
-    return share > 0 && isShown && !hasUnmodeledCauses;
-  };
-  return overallVerdict(service.thresholds.map((slo) => (isMet(slo) ? { ...slo, verdict: "met" } : slo)));
+  const isOpen = verdict === "undecided" && share > 0 && measure === "downtime" && !hasUnmodeledCauses;
+  const isShown = isOpen && reached !== undefined && 1 - reached.lower - share <= limit;
+  return isShown || isMissedByGuess(service, slo) ? "met" : verdict;
 }

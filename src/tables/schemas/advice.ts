@@ -14,6 +14,7 @@ export const DESIGN_CHANGE_STATUSES = [
   "too-costly",
   "breaks-slo",
   "unplanned",
+  "rests-on-guess",
   "inconclusive",
   "too-small",
   "no-gain",

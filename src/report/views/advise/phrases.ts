@@ -126,6 +126,7 @@ export function changeOutcomeText({ status, overlaps, after_steps, stops_work }:
     "too-costly": "costs more than it saves",
     "breaks-slo": "breaks an SLO",
     unplanned: "not in the plan",
+    "rests-on-guess": "rests on an assumed component",
     inconclusive: "inconclusive",
     "too-small": "too small",
     "no-gain": "no gain shown",

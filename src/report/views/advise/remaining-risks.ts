@@ -54,7 +54,12 @@ function gapSentences(advice: Advice, gaps: readonly RemainingRisk[], isBrief = 
     if (change !== undefined)
       return `${facts} You could ${lowercaseFirst(change.title)}, but ${objectionTo(change)}.`;
     if (isBrief && points.length > 0) return `${facts} The catalog has no remedy.`;
-    return `${points.length > 0 ? `${facts} ${nothing} this` : `${nothing} ${joined(causes)}`}. ${alike[0].consider}`;
+    const isLessened = [...advice.alternatives, ...advice.rejected].some(
+      ({ risks, saving_s_per_year: saving }) =>
+        Number(saving.lower) > 0 && alike.some(({ subjects }) => risks.includes(subjects[0])),
+    );
+    const lack = isLessened ? "No change removes most of the downtime from" : nothing;
+    return `${points.length > 0 ? `${facts} ${nothing} this` : `${lack} ${joined(causes)}`}. ${alike[0].consider}`;
   });
 }
 

@@ -34,6 +34,7 @@ export function adviceOverview(advice: Advice): Blocks {
     allAdvisedChanges(advice).every(({ confirmed, status }) => confirmed || status !== "planned") &&
     advice.advised_downtime_s_per_year;
   return text(
+    ...guessLines(advice),
     interrupted &&
       warningToneLine(
         isConfirmed
@@ -57,7 +58,17 @@ export function adviceOverview(advice: Advice): Blocks {
   );
 }
 
+function guessLines({ alternatives }: Advice): TextLine[] {
+  const withheld = alternatives.filter(({ guess }) => guess !== undefined);
+  return groupByKey(withheld, ({ guess }) => guess).map(([setting, [{ title }]]) =>
+    warningToneLine(
+      `Set \`${setting}\` first, because an assumed component decides whether to ${lowercaseFirst(title)}.`,
+    ),
+  );
+}
+
 function noPlanSentence({ alternatives, rejected }: Advice): string {
+  if (alternatives.some(({ guess }) => guess)) return "No change is recommended until then.";
   if (alternatives.length + rejected.length === 0)
     return "No change in the catalog applies to this scenario.";
   if (
@@ -74,8 +85,13 @@ function noPlanSentence({ alternatives, rejected }: Advice): string {
 const OBJECTIVES_MAX = 3;
 
 function objectiveLines({ objectives }: Advice): TextLine[] {
-  const outcomeOf = ({ verdict, with_plan: planned, reversible }: Advice["objectives"][number]): string =>
-    `${verdict}${reversible ? AT_ASSUMED_RATES_SUFFIX : ""}${planned === null || planned === verdict ? "" : `, and ${planned} with the plan`}`;
+  const outcomeOf = ({
+    verdict,
+    with_plan: planned,
+    reversible,
+    guess,
+  }: Advice["objectives"][number]): string =>
+    `${verdict}${guess ? " because of an assumed component" : reversible ? AT_ASSUMED_RATES_SUFFIX : ""}${planned === null || planned === verdict ? "" : `, and ${planned} with the plan`}`;
   const toneOf = ({ verdict }: Advice["objectives"][number]): TextLine["tone"] =>
     verdict === "missed" ? "bad" : undefined;
   if (objectives.length <= OBJECTIVES_MAX)

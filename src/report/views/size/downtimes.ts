@@ -22,13 +22,14 @@ function signed(seconds: number): string {
   return `${seconds > 0 ? "+" : "−"}${formatRoughValue(Math.abs(seconds), DURATION_UNIT_SCALE)}`;
 }
 
-export function downtimeChangeCell({ change_s_per_year: change }: Figures): string | false {
-  return change !== null && (isSignificantDowntimeChange(change) ? signed(change.estimate) : "similar");
+export function downtimeChangeCell(figures: Figures): string | false {
+  const { change_s_per_year: change } = figures;
+  return change !== null && (isSignificantDowntimeChange(figures) ? signed(change.estimate) : "similar");
 }
 
-function causeText({ main_cause: main, change_s_per_year: change }: ComparedDowntime): string | false {
-  if (main === null && change !== null && isSignificantDowntimeChange(change))
-    return "no single cause stands out";
+function causeText(compared: ComparedDowntime): string | false {
+  const { main_cause: main } = compared;
+  if (main === null && isSignificantDowntimeChange(compared)) return "no single cause stands out";
   return (
     main !== null &&
     `${causeDisplayName(main.cause)}${main.cluster ? ` in ${main.cluster}` : ""} (${signed(main.change_s_per_year)})`

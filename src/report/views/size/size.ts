@@ -2,12 +2,14 @@
 
 import { join } from "node:path";
 import { roundUpToThreeDigits } from "../../../analysis/size/amounts.ts";
+import { choosePlatform } from "../../../analysis/size/choice.ts";
 import {
   type ComparedDowntime,
   limitingChecksText,
   type SizedDesign,
   type Sizing,
 } from "../../../analysis/size/sizing.ts";
+import { chosenDesignsOf } from "../../../analysis/study/decision/decide.ts";
 import { PRODUCTION_SETUPS } from "../../../catalog/production.ts";
 import { TRANSLATION_NOTE_KINDS } from "../../../scenario/translation/draft.ts";
 import { SIZE_OUTPUT_FILES } from "../../../storage/run-folder.ts";
@@ -44,6 +46,7 @@ import { flooredYearlyDowntimeText, moneyScaleOf } from "../advise/phrases.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { quorumsSection } from "../quorums.ts";
 import { searchWarningLines } from "../search-warnings.ts";
+import { guessSentences, missedByGuessSentences } from "../study/decision.ts";
 import { currentEstateCapacityWarnings, sizingClaimLines } from "./claims.ts";
 import {
   averageVmDowntimeReasons,
@@ -108,34 +111,56 @@ export function sizingReport(sizing: Sizing): Document {
   };
 }
 
-/**
- * Returns the headline, which names the best designs. The candidates are the designs that meet the SLOs or,
- * if there are none, the designs that may meet them. The candidates that fail the fewest failure tests win.
- * Cost breaks ties, or host count if there are no prices.
- */
+/** Returns the headline, which names the best designs. */
 function conclusion({ designs }: Sizing): string {
-  const isShown = designs.some(({ verdict }) => verdict === "met");
-  const working = designs.filter(({ verdict }) => (isShown ? verdict === "met" : verdict !== "missed"));
-  if (working.length === 0)
+  const choice = choosePlatform(designs);
+  const { guess, isShown, isBySurvival } = choice;
+  if (guess !== undefined) return guessSentences(guess, platformNamer(designs))[0].slice(0, -1);
+  const best = chosenDesignsOf(choice).map((number) => designs[number]);
+  if (best.length === 0)
     return `No number of hosts ${designs.length > 0 ? "meets every SLO" : "passes the capacity checks"}`;
-  const sizeOf = ({ cost_per_year: cost, hosts }: SizedDesign): number => cost?.total ?? hosts;
-  const lossesOf = ({ clusters }: SizedDesign): number =>
-    clusters.flatMap(({ tried = [] }) => tried.filter(({ survives }) => !survives)).length;
-  const safest = working.filter((design) => working.every((other) => lossesOf(design) <= lossesOf(other)));
-  const best = safest.filter((design) => safest.every((other) => sizeOf(design) <= sizeOf(other)));
   const [{ hosts, verdict, cost_per_year: cost }] = best;
   const [names, s] = [
     joined(best.map(({ platform }) => PRODUCTION_SETUPS[platform]?.title ?? "The present platform")),
     best.length > 1 ? "" : "s",
   ];
   if (designs.length === 1) return `${names} needs ${formatCountWithNoun(hosts, "host")}`;
-  if (safest.length < working.length)
+  if (isBySurvival)
     return `${names} survive${s} the most failures, with ${formatCountWithNoun(hosts, "host")}`;
   if (verdict === null)
     return cost
       ? `${names} cost${s} least, with ${formatCountWithNoun(hosts, "host")}`
       : `${names} need${s} the fewest hosts: ${formatCount(hosts)}`;
   return `${names} ${isShown ? `meet${s}` : "may meet"} every SLO ${cost ? "at the lowest cost" : "with the fewest hosts"}`;
+}
+
+function platformNamer(designs: readonly SizedDesign[]): (numbers: readonly number[]) => string {
+  return (numbers) =>
+    joined(
+      numbers.map((number) => designs[number].platform),
+      "or",
+    );
+}
+
+/** Returns what the headline leaves out about the choice. */
+function choiceRemarks({ designs }: Sizing): string[] {
+  const choice = choosePlatform(designs);
+  const nameOf = platformNamer(designs);
+  const chosen = chosenDesignsOf(choice).map((number) => designs[number]);
+  const sizeOf = ({ cost_per_year: cost, hosts }: SizedDesign): number => cost?.total ?? hosts;
+  const rivals = [...designs.keys()].filter(
+    (number) =>
+      chosen.some(
+        (best) => sizeOf(best) === sizeOf(designs[number]) && best.verdict === designs[number].verdict,
+      ) && !chosen.includes(designs[number]),
+  );
+  return [
+    ...(choice.guess ? guessSentences(choice.guess, nameOf).slice(1) : []),
+    ...(rivals.length > 0 && !choice.isBySurvival
+      ? [`A design of the same size has more downtime on ${nameOf(rivals)}.`]
+      : []),
+    ...missedByGuessSentences([choice], nameOf),
+  ];
 }
 
 function designTable(sizing: Sizing): Blocks {
@@ -168,6 +193,7 @@ function leadsWithVm({ today, designs }: Sizing): boolean {
 
 function summary(sizing: Sizing, isFull: boolean): Blocks {
   return [
+    text(...choiceRemarks(sizing)),
     currentEstateCapacityWarnings(sizing),
     designTable(sizing),
     remarks(sizing),
