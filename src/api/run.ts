@@ -3,6 +3,7 @@
 import type { ComparisonRecommendation } from "../analysis/compare/choice.ts";
 import { reuseOrRunComparison } from "../analysis/compare/compare.ts";
 import type { Difference } from "../analysis/study/differences/difference.ts";
+import { periodMismatchOf } from "../analysis/study/periods.ts";
 import { studyWarnings } from "../analysis/study/warnings.ts";
 import type { Result } from "../metrics/estimates/result.ts";
 import { type Conclusion, conclusionsOfRuns } from "../report/views/compare/conclusion.ts";
@@ -103,6 +104,8 @@ export async function compare(
   const variants = "name" in scenarios ? withVariants(scenarios) : scenarios;
   checkVariants(variants);
   const compiled = variants.map((variant) => variant.compiled());
+  const mismatch = periodMismatchOf(compiled.map(({ model }) => model));
+  if (mismatch !== undefined) throw new RangeError(mismatch);
   const { runs, differences, recommendation, interrupted, omittedInputs } = await reuseOrRunComparison(
     compiled,
     resolveRunnerOptions(options, compiled),

@@ -152,6 +152,9 @@ async function readVariants(
   checkUniqueScenarioNames(variants);
   checkSameCurrencyAndCostPeriod(variants);
   checkSharedServices(variants);
+  const { periodMismatchOf } = await import("../analysis/study/periods.ts");
+  const mismatch = periodMismatchOf(variants.map(({ model }) => model));
+  if (mismatch !== undefined) throw new UsageError(mismatch);
   return variants.map((each) => withMetricsOnly(each, options.metricsOnly));
 }
 

@@ -42,3 +42,8 @@ export function asExact(interval: Interval): Interval {
   const method = "exact, because nothing is random";
   return { ...interval, lower: estimate, upper: estimate, method, qualifiers: ["exact"] };
 }
+
+/** Returns whether all replications had the same value. */
+export function isAgreed(interval: Interval | undefined): boolean {
+  return hasQualifier(interval, "unvarying") || hasQualifier(interval, "exact");
+}

@@ -135,7 +135,7 @@ test("a reference is shown and compared with, but never recommended, also after 
   writeFileSync(inFolder("dear.yaml"), text);
   const first = await screenOf(`sweep dear.yaml --variant moved,baseline --reference baseline ${PLAIN}`);
   for (const screen of [first, await screenOf("resume out -n 210 -q")]) {
-    expect(screen).toContain("Build moved.");
+    expect(screen).toContain("Build moved, because");
     // The move costs 42 + 90 kEUR, and staying 124.
     expect(screen).toMatch(
       /Compared with the reference baseline, the total cost with moved is 8(\.0+)? kEUR.{0,20} higher/,

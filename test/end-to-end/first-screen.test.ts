@@ -85,7 +85,7 @@ services: {shop: {needs: h, objective: 99%}, lab: {needs: [g, k]}}
 variants: {other: {clusters.c.hosts.g.failures.f.mtbf: 3d}}`;
   writeFileSync(inFolder("site.yaml"), text);
   const { stdout } = await quorate(["compare", "site.yaml", "-n", "40", "-q", "-o", "out"], inFolder());
-  expect(stdout).toMatch(/^No significant difference/);
+  expect(stdout).toMatch(/^Build .*, which are equivalent/);
   expect(stdout).toMatch(/^service lab\n.*\n.*other.*\+/m);
   expect(stdout).not.toContain("order holds");
 });

@@ -21,8 +21,9 @@ async function printed(...words) {
 test("a sweep leaves out the late designs, unless all are late", async () => {
   const leadersOf = async (intervals) => {
     const options = { set: { "changes.patching.every": intervals }, replications: 40, workers: 1 };
-    const [{ best, tied }] = (await sweep(parseScenario(TEXT, "site.yaml"), options)).recommendation.cases;
-    return [best, ...tied].sort();
+    const [{ best, tied, dropped = [] }] = (await sweep(parseScenario(TEXT, "site.yaml"), options))
+      .recommendation.cases;
+    return [best, ...tied, ...dropped].sort();
   };
   expect(await leadersOf(["7d", "30d", "60d", "180d"])).toEqual([2, 3]);
   expect(await leadersOf(["7d", "30d"])).toEqual([0, 1]);

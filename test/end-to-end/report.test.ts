@@ -72,7 +72,7 @@ describe("quorate report", () => {
     expect(code).toBe(0);
     const { document } = parseHTML(readFileSync(inFolder("compared", "report.html"), "utf8"));
     expect(document.querySelector("#answer")?.textContent).toBe(
-      "Variant four has the lower downtime for two-of-three",
+      "Build four, because it has the lowest downtime of two-of-three, and meets every SLO",
     );
     expect([...document.querySelectorAll("h2[id$=-title]")].map((name) => name.textContent)).toEqual([
       "Full report: small",

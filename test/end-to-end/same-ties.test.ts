@@ -30,6 +30,6 @@ test.each([
 test("compare says that the variants tie, and why", async () => {
   writeScenario(inFolder("two.yaml"), textWith("99.9%"));
   const { stdout } = await quorate(["compare", "two.yaml", "-q", "--no-report"], inFolder());
-  expect(stdout).toMatch(/^No material difference in downtime between two and three\n/);
+  expect(stdout).toMatch(/^Build two or three, which are equivalent: they tie/);
   expect(stdout).toContain("A change below 1 % of the error budget");
 });

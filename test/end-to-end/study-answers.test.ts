@@ -76,9 +76,9 @@ test("a sweep stores the mechanisms that a run stores, also for reused designs",
 
 test("a priced sweep explains the service that costs most, in the design to build", async () => {
   const screen = await run(`sweep site ${PLAIN} -o out`);
-  expect(screen).toContain("Build hosts-5. It has the lowest total cost");
+  expect(screen).toContain("Build hosts-5, because it has the lowest total cost");
   expect(screen).toContain("Next: quorate replay out --design 0 --worst shop");
-  expect(reportIn("out")).toContain("Build “With 5 <hosts>” (hosts-5).");
+  expect(reportIn("out")).toContain("Build “With 5 <hosts>” (hosts-5), because");
   expect(reportIn("out")).toContain("Cost of the outages of all services, by root cause");
   const [api, shop] = JSON.parse(await run("resume out --json")).points;
   expect(shop.cost_service_downtime_period).toBeCloseTo(shop.downtime_per_year_s / 3.6);

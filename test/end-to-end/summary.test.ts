@@ -172,7 +172,7 @@ test("a batch does not scale a drill to a year because another scenario has rand
   writeScenario(inFolder("random.yaml"), site);
   const drill = `only: script\nhorizon: 30d\nscript: [{at: 3d, fail: room-1, for: 10h}]${site}`;
   const text = await printed("run", drill, "random.yaml", "-n", "20", "-o", "out");
-  expect(text).toMatch(/^ +s +books +10 h\s+\(scripted, in total\)/m);
+  expect(text).toMatch(/per drill[\s\S]*^ +s +books +10 h\b/m);
   // Ten hours in 30 days would be 5.1 days a year.
   for (const output of [text, readFileSync(inFolder("out/report.html"), "utf8")])
     expect(output).not.toMatch(/5\.1.d|5.d.2.h/);

@@ -84,14 +84,15 @@ test("an unseen failure widens the cost like the downtime, and equal designs tie
   expect(recommendation.cases).toMatchObject([{ best: 0, tied: [1] }]);
 });
 
-test("a drill is neither scaled to a year nor priced", async () => {
+test("a drill is not scaled to a year, and its total cost ranks no design", async () => {
   const drill = `${SITE}only: script\nhorizon: 2h\nscript: [{at: 30m, fail: host-01, for: 10m}]`;
   const { points, recommendation } = await sweep(drill, `-n 20 --set ${HOST}.count=1,2`);
   expect(points[0]).toMatchObject({
     drill_s: 7200,
     drill_downtime_s: expect.closeTo(600),
-    cost_in_all: null,
   });
+  expect(points[0].cost_in_all).toBeCloseTo(points[0].cost_period + points[0].cost_downtime_period);
+  expect(points[0].cost_downtime_period).toBeGreaterThan(0);
   expect(recommendation.criterion).toBe("cost");
   const text = report().querySelector("main").textContent.replace(/\s/g, " ");
   expect(text).toContain("error budget 24 min per drill");
@@ -141,7 +142,7 @@ test("the headline names the values at which its choice only ties", async () => 
   );
   expect(recommendation.cases.map(({ tied }) => tied.length)).toEqual([1, 0]);
   expect(conclusion.sentences[0]).toBe(
-    "Build host.count=1. It has the lowest total cost, and meets every SLO. If host.failure.mtbf is 856h, host.count=2 may be as good.",
+    "Build host.count=1, because it has the lowest total cost, and meets every SLO. If host.failure.mtbf is 856h, host.count=2 may be as good.",
   );
 });
 

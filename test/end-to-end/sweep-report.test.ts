@@ -81,7 +81,7 @@ test("a grid's report names the cheapest design first and shows the estimates of
     "reproduce",
   ]);
   const sentence =
-    "Build host.count=2 (design 1). It has the lowest cost of the designs that meet every SLO, at 10 kEUR over 1 year.";
+    "Build host.count=2 (design 1), because it has the lowest cost of the designs that meet every SLO, at 10 kEUR over 1 year.";
   expect(textsOf(page, "#answer ~ p")).toContain(sentence);
   expect(spaced(stdout)).toContain(sentence);
   expectStoredEstimates("out");

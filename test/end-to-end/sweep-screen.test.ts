@@ -40,7 +40,7 @@ test("tied designs that share no value are named by their numbers", async () => 
     `--method plain -n 30 --set ${HOST}.count=1,9 --set ${MTTR}=1ms,25h`,
     SCENARIO.replace(/ {2}all: .*\n/, ""),
   );
-  expect(oneLine(stdout)).toContain("Build design 0, 2 or 3. They tie");
+  expect(oneLine(stdout)).toContain("Build design 0, 2 or 3, which are equivalent: they tie");
 });
 
 test("twelve designs fit a screen, which begins with the choice and names the tie", async () => {
@@ -48,7 +48,7 @@ test("twelve designs fit a screen, which begins with the choice and names the ti
     `--set ${HOST}.count=1,2 --set ${HOST}.cpu=8,16,32 --set ${HOST}.memory=64GB,1TB`,
   );
   expect(oneLine(stdout)).toMatch(
-    /^s Build any design with host.count=2. They tie for the lowest downtime of web, and meet every SLO. Choose by cost. The designs with host.count=2 meet every SLO with each host.cpu and host.memory. The designs with host.count=1 miss an SLO of web, and the main cause is host failure. web: SLO/,
+    /^s Build any design with host.count=2, which are equivalent: they tie for the lowest downtime of web, and meet every SLO. The designs with host.count=2 meet every SLO with each host.cpu and host.memory. The designs with host.count=1 miss an SLO of web, and the main cause is host failure. web: SLO/,
   );
   const [one, two] = [/^0 .* met +([\d.]+)/m, /^6 tie .* met +([\d.]+)/m].map((row) => row.exec(stdout)[1]);
   // Four standard errors of 30 years are 7 d and 3 d.
@@ -70,12 +70,12 @@ test("twelve designs fit a screen, which begins with the choice and names the ti
 test.each([
   [
     `--set ${HOST}.count=1,2 --set ${MTTR}=25h`,
-    /^s Build host.count=2 \(design 1\)\. It alone meets every SLO\./,
+    /^s Build host.count=2 \(design 1\), because it alone meets every SLO\./,
   ],
   [`--set ${HOST}.cpu=8,16`, /^s ! No design meets every SLO\. Both designs miss an SLO of web/],
   [
     `--set ${MTTR}=5h,50h --set ${MTBF}=100h,200h`,
-    /^s Build host.failure.mttr=5h\. .* at every host.failure.mtbf/,
+    /^s Build host.failure.mttr=5h, because .* at every host.failure.mtbf/,
   ],
   [`--set ${MTBF}=400h,800h`, /No design is recommended, because they differ in host.failure.mtbf/],
 ])("the finding of %s is %s", async (options, finding) => {

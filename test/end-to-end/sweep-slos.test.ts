@@ -51,7 +51,7 @@ services: {app: {needs: 12 of vm, objective: 95%}}
     expect(overloaded).toMatchObject([{ point: 0, values: ["4"], cores: 32, needed_cores: 48 }]);
     const { text } = await sweep(SITE, `${SET}=4,6 -n 20 --full`);
     expect(text).toContain(
-      "Build h.count=6 (design 1). It has the lowest cost of the designs that meet every SLO and can carry the load",
+      "Build h.count=6 (design 1), because it has the lowest cost of the designs that meet every SLO and can carry the load",
     );
     expect(text).toMatch(/degraded per .*?drill/);
   });
@@ -129,7 +129,7 @@ services: {app: {needs: h, objective: ${objective}}}
     expect(points[1].slo_2_value_upper).toBeGreaterThan(1 - Math.exp(-30 / 365));
     const title = "99.9 % in 96 % of calendar 30-day windows";
     const shown = await sweep(text, options);
-    expect(shown.text).toMatch(/^s Build .* \(design 2\). It alone meets every SLO/);
+    expect(shown.text).toMatch(/^s Build .* \(design 2\), because it alone meets every SLO/);
     expect(shown.text).toContain(title);
     expect(readFileSync(inFolder("out", "report.html"), "utf8").replace(/\s/g, " ")).toContain(title);
   });

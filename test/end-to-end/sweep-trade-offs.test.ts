@@ -51,15 +51,22 @@ test("the differences of side effects are those of the designs' own estimates", 
     migration_interruption_per_year: "worse",
   });
   expect(verdicts).not.toHaveProperty("elections_per_year");
-  expect(result.tradeOffs[0].figures.map(({ lowest }) => lowest)).toEqual([[1], [1], [0], [0]]);
+  expect(
+    Object.fromEntries(result.tradeOffs[0].figures.map(({ metric, lowest }) => [metric, lowest])),
+  ).toEqual({
+    degraded_per_year: [1],
+    unmet_cpu_share: [1],
+    migrations_per_year: [0],
+    migration_interruption_per_year: [0],
+  });
 });
 
-test("the screen names the trade, and the report plots it", async () => {
-  writeScenario(inFolder("busy.yaml"), BUSY);
+test("the screen names the setting to choose, and the report plots what decides", async () => {
+  writeScenario(inFolder("busy.yaml"), BUSY.replace("count: 6", "count: 8"));
   const line = "sweep busy.yaml --set clusters.prod.rebalancing=none,drs -n 20 --method plain -o out -q";
   const { stdout } = await quorate(line.split(" "), inFolder());
   expect(stdout.replace(/\s+/g, " ")).toContain(
-    "The choice trades the degraded time of tenant-1 and unmet CPU (lowest in design 1) against migrations and the pauses of guests (lowest in design 0).",
+    "Build rebalancing=drs (design 1), because it has the gentlest rebalancing beyond which degraded time and unmet CPU do not improve materially.",
   );
   expect(stdout.match(/none seen/g) ?? []).toEqual([]);
   expect(readFileSync(inFolder("out", "report.html"), "utf8")).toContain(

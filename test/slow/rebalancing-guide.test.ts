@@ -27,34 +27,34 @@ async function partsOf(block) {
   return {
     finding: paragraphs[0].slice(paragraphs[0].indexOf("\n") + 1),
     downtimes: paragraphs[1],
-    tradeOff: `${paragraphs.slice(table, table + 2).join("\n\n")}\n[...]`,
+    tradeOff: `${paragraphs[table]}\n[...]`,
   };
 }
 
 const summaryIn = (folder) => JSON.parse(readFileSync(inFolder(folder, "run.json"), "utf8"));
 
-/** Returns the designs of a sweep that are lowest in a metric. */
-function lowest(folder, metric) {
-  const [{ figures }] = summaryIn(folder).trade_offs;
-  return figures.find((figure) => figure.metric === metric).lowest.toSorted();
-}
+const decisionIn = (folder) => summaryIn(folder).recommendation.cases[0];
 
 test("the commands of docs/guides/rebalancing.md work as written", { tags: ["docs"] }, async () => {
   await outputOf(PAGE.match(/^ {4}quorate (.*)$/m)[1].split(" "));
   const [drs, watcher, descheduler, patching] = consoleBlocksIn(PAGE);
 
   const ofDrs = await partsOf(drs);
-  expect(lowest("drs", "unmet_cpu_share")).toEqual([1, 2, 3]);
+  expect(decisionIn("drs")).toMatchObject({ best: 1, tied: [] });
   let page = withOutput(PAGE, drs, `${ofDrs.finding}\n\n${ofDrs.downtimes}\n\n${ofDrs.tradeOff}`);
 
-  page = withOutput(page, watcher, `[...]\n${(await partsOf(watcher)).tradeOff}`);
-  expect(lowest("watcher", "degraded_per_year")).not.toContain(0);
-
-  page = withOutput(page, descheduler, `[...]\n${(await partsOf(descheduler)).tradeOff}`);
-  expect(lowest("descheduler", "unmet_cpu_share")).toEqual([1]);
+  for (const [block, folder, best] of [
+    [watcher, "watcher", 2],
+    [descheduler, "descheduler", 1],
+  ]) {
+    const { finding, tradeOff } = await partsOf(block);
+    expect(decisionIn(folder)).toMatchObject({ best, tied: [] });
+    page = withOutput(page, block, `${finding}\n[...]\n${tradeOff}`);
+  }
 
   const ofPatching = await partsOf(patching);
   expect(ofPatching.finding).toContain("Design 0 cannot keep the interval of patching");
+  expect(ofPatching.finding).toMatch(/^The choice is a trade: build patching.every=14d/);
   expect(summaryIn("patching").trade_offs[0].designs).toEqual([1, 2, 3]);
   page = withOutput(page, patching, `${ofPatching.finding}\n[...]\n${ofPatching.tradeOff}`);
 

@@ -39,7 +39,8 @@ function recommendationFromDifferences(
     .filter((copies) => copies.length === runs.length);
   const judged = shared.filter((copies) => copies.some(({ thresholds }) => thresholds.length > 0));
   const reported = judged.length > 0 ? judged : shared;
-  if (runs.length < 2 || reported.length === 0) return undefined;
+  const isMixed = new Set(runs.map(({ run }) => run.happened === undefined)).size > 1;
+  if (runs.length < 2 || reported.length === 0 || isMixed) return undefined;
   const designs = runs.map((result, number): StudiedDesign => {
     const { run, cost, services } = result;
     const common = reported.map((copies) => copies[number]);

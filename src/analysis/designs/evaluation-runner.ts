@@ -1,15 +1,21 @@
 /** Runs evaluations on the pool, reports their progress, and turns an abort into an exception. */
+
 import { setImmediate } from "node:timers/promises";
-import type { ReplicationRunner } from "../../../workers/task.ts";
 import type { Model } from "../../model/model.ts";
 import type { ResumableJob } from "../../runner/checkpoints/job.ts";
-import { type Stage, simulateUntilRuleStops, stageOf } from "../../runner/evaluation/evaluation.ts";
+import {
+  type Evaluation,
+  type Stage,
+  simulateUntilRuleStops,
+  stageOf,
+} from "../../runner/evaluation/evaluation.ts";
+import type { SamplingSetup } from "../../runner/method.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import type { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { resultStorageSpecFor } from "../../runner/run-tables.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import type { DesignEvaluation } from "./design-evaluation.ts";
+import { DesignEvaluation } from "./design-evaluation.ts";
 
 /**
  * The error that ends a search early after an interruption. The search catches it and keeps its findings so
@@ -20,6 +26,8 @@ export class SearchInterrupted extends Error {}
 export interface SearchControls {
   readonly signal?: AbortSignal;
   readonly job?: ResumableJob;
+  /** Receives the replications of each evaluation, in the order of their creation. */
+  readonly counts?: number[];
   /** Called after each batch of replications. `stage` says what the search is doing, such as "Screening". */
   readonly onProgress?: (progress: Progress, stage: string) => void;
 }
@@ -33,7 +41,8 @@ export class EvaluationRunner {
   readonly pool: ReplicationPool;
   readonly signal: AbortSignal | undefined;
   readonly job: ResumableJob | undefined;
-  #evaluations = 0;
+  readonly #counts: number[];
+  readonly #numbers = new WeakMap<Evaluation, number>();
   readonly #onProgress: SearchControls["onProgress"];
   /** Describes what the search has found so far. */
   provisional: Progress["provisional"];
@@ -47,21 +56,22 @@ export class EvaluationRunner {
   #done = 0;
   #start = performance.now();
 
-  constructor(pool: ReplicationPool, { signal, job, onProgress }: SearchControls) {
+  constructor(pool: ReplicationPool, { signal, job, onProgress, counts = [] }: SearchControls) {
+    this.#counts = counts;
     this.job = job;
     this.pool = pool;
     this.signal = signal;
     this.#onProgress = onProgress;
   }
 
-  /**
-   * Adds checkpoints to the runner of a new evaluation. Checkpoints are identified by the evaluation's
-   * sequence number, because a search always creates its evaluations in the same order.
-   */
-  withCheckpoints(runner: ReplicationRunner, model: Model): ReplicationRunner {
-    return (
-      this.job?.withCheckpoints(runner, resultStorageSpecFor(model, this.#evaluations++, false)) ?? runner
-    );
+  /** Creates the evaluation of `model`, which reuses the replications that the results folder has. */
+  evaluationOf(model: Model, sampling: SamplingSetup, seed: string): DesignEvaluation {
+    const stored = { ...resultStorageSpecFor(model, this.#counts.length, false), seed };
+    const runner = this.job?.withCheckpoints(sampling.runner, stored) ?? sampling.runner;
+    const evaluation = new DesignEvaluation(model, { ...sampling, runner }, seed);
+    this.#numbers.set(evaluation, stored.number);
+    this.#counts.push(0);
+    return evaluation;
   }
 
   /** Starts a named stage, and resets the count of replications in progress reports to 0. */
@@ -103,7 +113,9 @@ export class EvaluationRunner {
       of = this.#done + sumBy([...stage], ([each, total]) => Math.max(0, total - each.replications));
       return stage;
     };
-    const onBatch = (count: number): void => {
+    const onBatch = (count: number, evaluation: Evaluation): void => {
+      const number = this.#numbers.get(evaluation);
+      if (number !== undefined) this.#counts[number] = evaluation.replications;
       this.#done += count;
       this.report({ phase: "run", done: this.#done, of, elapsed: secondsSince(this.#start) });
     };

@@ -21,7 +21,7 @@ import { pilotDesign, prepareSampling } from "../../runner/evaluation/prepare.ts
 import type { MethodOptions, SamplingSetup } from "../../runner/method.ts";
 import { withImportanceSampling } from "../../runner/pool/branches.ts";
 import { leastReplicationsOf } from "../../runner/sizing/initial-size.ts";
-import { DesignEvaluation } from "./design-evaluation.ts";
+import type { DesignEvaluation } from "./design-evaluation.ts";
 import { type EvaluationRunner, type NextCount, SearchInterrupted } from "./evaluation-runner.ts";
 
 /** A design that an experiment can simulate. An experiment distinguishes designs by object identity. */
@@ -120,8 +120,7 @@ export class PairedDesignExperiment {
     if (known !== undefined) return known;
     const model = this.#modelOf(design);
     const sampling = this.#samplings.get(design) ?? this.#screeningOf(model);
-    const runner = this.#runner.withCheckpoints(sampling.runner, model);
-    const evaluation = new DesignEvaluation(model, { ...sampling, runner }, this.#setup.seed);
+    const evaluation = this.#runner.evaluationOf(model, sampling, this.#setup.seed);
     this.#evaluations.set(design, evaluation);
     return evaluation;
   }

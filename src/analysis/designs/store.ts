@@ -73,12 +73,13 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
   const run = async (job?: ResumableJob): Promise<SearchMetadata & T & { command: Command }> => {
     const start = performance.now();
     const pool = new ReplicationPool(request);
+    const counts: number[] = [];
     const {
       body,
       stored,
       quorums = [],
       warnings = [],
-    } = await search(pool, { job }).finally(() => pool.close());
+    } = await search(pool, { job, counts }).finally(() => pool.close());
     const tables = job && stored ? [[table, stored.rows] as const, ...(stored.more ?? [])] : [];
     const result = {
       ...leadingManifestFields(version),
@@ -99,6 +100,7 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
     for (const [each, rows] of tables) await writeRows(join(staged, each.file), each, rows, metadata);
     writeScenario(staged, scenario);
     for (const [name, text] of stored.files) writeAtomically(join(staged, name), [text]);
+    if (!result.interrupted) job.keepReplications(counts);
     writeManifestAndChecksums(staged, result);
     job.publish();
     return result;

@@ -259,6 +259,14 @@ export type ServiceRecords = Pick<
   "model" | "services" | "uncertainty" | "replications" | "add"
 >;
 
+/** Limits an accumulator to what a design of a sweep needs. It then has no cut sets and no importance. */
+interface BriefAccumulation {
+  /** The services whose downtime is broken down by assumed values. */
+  readonly reported: ReadonlySet<number>;
+  /** The most outages that are kept for each service. */
+  readonly outagesMax?: number;
+}
+
 /**
  * Accumulates the replications of one run. It uses about 150 bytes per replication plus 16 per service, and
  * for each service at most 8 MB for yearly downtimes and 11.2 MB for outages.
@@ -290,16 +298,19 @@ export class RunAccumulator {
   #replications = 0;
   #events = 0;
 
-  constructor(model: ModelSummary, uncertainty = NO_PARAMETER_UNCERTAINTY) {
+  readonly #brief: BriefAccumulation | undefined;
+
+  constructor(model: ModelSummary, uncertainty = NO_PARAMETER_UNCERTAINTY, brief?: BriefAccumulation) {
+    this.#brief = brief;
     this.uncertainty = uncertainty;
     this.model = model;
-    this.#serviceAccumulators = new ServiceAccumulators(model);
+    this.#serviceAccumulators = new ServiceAccumulators(model, undefined, brief?.outagesMax);
     this.services = model.services.map((_, number) => this.#serviceAccumulators.of(number));
     this.#attributions = new ServiceAttributions(this.services);
-    this.cutSets = model.services.map(() => new CutSetAccumulator());
+    this.cutSets = brief ? [] : model.services.map(() => new CutSetAccumulator());
     this.assumed = model.assumptions && new AssumptionDowntimeAccumulator(model.assumptions);
     this.savings = model.createSavings?.();
-    this.importance = new ImportanceAccumulator(model.services.length, !uncertainty.isNone);
+    this.importance = new ImportanceAccumulator(brief ? 0 : model.services.length, !uncertainty.isNone);
     this.quorums = new QuorumAccumulator(model.quorums);
     this.rollouts = new RolloutAccumulator(model.changes);
     this.rules = (model.rules?.list ?? []).map(() => new RuleViolationAccumulator());
@@ -345,7 +356,7 @@ export class RunAccumulator {
     const activity = taskRowsForTable(batches, ACTIVITY_TABLE);
     const totals = taskRowsForTable(batches, REPLICATIONS_TABLE);
     const outages = taskRowsForTable(batches, OUTAGES_TABLE);
-    this.#addDegraded(activity, taskRowsForTable(batches, DEGRADED_TIME_TABLE));
+    if (!this.#brief) this.#addDegraded(activity, taskRowsForTable(batches, DEGRADED_TIME_TABLE));
     this.#addActivity(activity);
     this.#serviceAccumulators.add(batches);
     addAttributedDowntime(this.#attributions.own, this.model, totals, outages);
@@ -354,12 +365,8 @@ export class RunAccumulator {
     this.violationCauses?.add(batches);
     if (this.rules.length > 0) this.#addRules(activity, taskRowsForTable(batches, RULE_VIOLATIONS_TABLE));
     if (this.model.isMetricsOnly) return;
-    this.#addCutSets(
-      outages,
-      taskRowsForTable(batches, CAUSAL_CHAINS_TABLE),
-      taskRowsForTable(batches, INCIDENTS_TABLE),
-    );
-    this.#addImportance(totals, taskRowsForTable(batches, FAILED_COMPONENTS_TABLE));
+    if (!this.#brief || this.assumed || this.savings) this.#addChains(outages, batches);
+    if (!this.#brief) this.#addImportance(totals, taskRowsForTable(batches, FAILED_COMPONENTS_TABLE));
   }
 
   #addDegraded(
@@ -385,16 +392,21 @@ export class RunAccumulator {
     this.#replications += rows;
   }
 
-  /** Adds each outage's cut set, the failures that together caused it. */
-  #addCutSets(
-    outages: TableRows<typeof OUTAGES_TABLE>,
-    chains: TableRows<typeof CAUSAL_CHAINS_TABLE>,
-    incidents: TableRows<typeof INCIDENTS_TABLE>,
-  ): void {
+  /** Adds the failures that together caused each outage. */
+  #addChains(outages: TableRows<typeof OUTAGES_TABLE>, batches: readonly ColumnBatch[]): void {
+    const chains = taskRowsForTable(batches, CAUSAL_CHAINS_TABLE);
+    const incidents = taskRowsForTable(batches, INCIDENTS_TABLE);
     const { service, duration_s, weight } = outages.columns;
     forEachOutageWithChainRows(outages, chains, (outage, first, end) => {
-      this.cutSets[service[outage]].addOutage(duration_s[outage], chains.columns, first, end, weight[outage]);
-      this.assumed?.addOutage(outages.columns, outage, chains.columns, first, end, incidents);
+      this.cutSets[service[outage]]?.addOutage(
+        duration_s[outage],
+        chains.columns,
+        first,
+        end,
+        weight[outage],
+      );
+      if (this.#brief?.reported.has(service[outage]) ?? true)
+        this.assumed?.addOutage(outages.columns, outage, chains.columns, first, end, incidents);
       this.savings?.addOutage(outages.columns, outage, chains.columns.part.subarray(first, end));
     });
   }
@@ -430,7 +442,7 @@ export class RunAccumulator {
  * Calls `visit` with each row of `outages` and the range of rows in `chains` that belong to that outage. Both
  * tables must list outages in the same order.
  */
-export function forEachOutageWithChainRows(
+function forEachOutageWithChainRows(
   outages: TableRows<typeof OUTAGES_TABLE>,
   chains: TableRows<typeof CAUSAL_CHAINS_TABLE>,
   visit: (outage: number, first: number, end: number) => void,

@@ -130,6 +130,8 @@ function serviceResult(
   const { model, services, attributed, uncertainty } = accumulator;
   const replications = countNonZero(services[service].downtimeShares.values());
   const source = { attributed: attributed[service], replications, names: model, confidence, uncertainty };
+  const finish = (value: Interval): Interval =>
+    hasQualifier(unavailability, "exact") ? asExact(value) : value;
   const guessed = guessedDowntimeOf(accumulator, service);
   return {
     ...(guessed && { guessed }),
@@ -141,7 +143,11 @@ function serviceResult(
       uncertainty,
     }),
     shares: collectMetricFamilyValues(DOWNTIME_SHARE_METRIC_FAMILIES, (family) =>
-      model.isMetricsOnly ? [] : DOWNTIME_SHARE_METRIC_FAMILIES[family].estimate(source),
+      model.isMetricsOnly
+        ? []
+        : DOWNTIME_SHARE_METRIC_FAMILIES[family]
+            .estimate(source)
+            .map(({ of, value }) => ({ of, value: finish(value) })),
     ),
     costOfDowntime: costOfDowntime(accumulator, confidence, service),
     importance: model.isMetricsOnly ? [] : componentImportanceRows(service, accumulator, confidence),
@@ -182,5 +188,6 @@ export function costOfDowntime(
   const { downtime = [], period = 0 } = model.cost ?? {};
   const priced = downtime.filter(({ service }) => only === undefined || service === only);
   const source = { accumulators: services, downtime: priced, period, confidence, uncertainty };
-  return estimateCatalogMetrics(DOWNTIME_COST_METRICS, source).cost_downtime_period;
+  const cost = estimateCatalogMetrics(DOWNTIME_COST_METRICS, source).cost_downtime_period;
+  return cost && model.isExact?.() ? asExact(cost) : cost;
 }

@@ -16,9 +16,10 @@ import { designVariantName } from "../../analysis/sweep/parameters/names.ts";
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import type { Slo, SloMeasure } from "../../metrics/definitions/service/thresholds.ts";
 import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
-import type { MetricRow } from "../../metrics/estimates/metric-rows.ts";
+import { MetricLookup, type MetricRow } from "../../metrics/estimates/metric-rows.ts";
 import { readEarlierResult, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { readStoredScenario, type StoredScenario } from "../../runner/stored/stored-run.ts";
+import { isAgreed } from "../../statistics/qualifiers.ts";
 import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { openTable } from "../../storage/migrations/tables.ts";
 import { PROVENANCE_SCHEMA, requireSupportedProvenance } from "../../storage/provenance.ts";
@@ -86,6 +87,8 @@ export interface DesignServiceResult {
   readonly meanLoss?: Estimate;
   /** The downtime of each root cause, largest first. Empty if the release of the sweep stored no causes. */
   readonly causes: readonly { readonly cause: string; readonly downtime: number }[];
+  /** Set in a drill whose replications all have the same downtime. */
+  readonly isAgreed?: boolean;
   /** The time to which downtimes refer, in seconds. */
   readonly period: number;
   /** "may miss" or "may meet", if assumed values could reverse the verdict. */
@@ -152,13 +155,32 @@ export function sweepReportDataOf(outcome: SweepOutcome): SweepReportData {
     sweepRows(outcome.sweep.parameters, outcome.points),
     sweepCauseRows(outcome.points),
   );
+  const metrics = designs.length > DETAILED_DESIGNS_MAX ? [] : [...sweepMetricRows(outcome.points)];
   return {
     run,
-    designs,
+    designs: withAgreement(run, designs, metrics),
     sensitivities: sensitivitiesPerPeriod(run, outcome.sensitivities),
     currency: run.cost?.currency ?? "",
-    metrics: designs.length > DETAILED_DESIGNS_MAX ? [] : [...sweepMetricRows(outcome.points)],
+    metrics,
   };
+}
+
+/** Marks the services of a drill whose replications all agree. Only metrics.arrow has that fact. */
+function withAgreement(
+  run: SweepManifest,
+  designs: DesignResult[],
+  metrics: readonly MetricRow[],
+): DesignResult[] {
+  if (!run.drill) return designs;
+  const byVariant = new Map(groupByKey(metrics, ({ variant }) => variant));
+  return designs.map((design) => {
+    const lookup = new MetricLookup(byVariant.get(designVariantName(design)) ?? []);
+    const services = design.services.map((service) => ({
+      ...service,
+      isAgreed: isAgreed(lookup.find(service.name, "downtime_per_year")),
+    }));
+    return { ...design, services };
+  });
 }
 
 /** The rows of sweep.arrow and sensitivity.arrow. */
@@ -205,6 +227,10 @@ export async function readSweep(folder: string): Promise<StoredSweep> {
   const isEmpty = designs.length === 0 && run.overloaded?.length !== run.design.points;
   if (isEmpty || !designs.every(isComplete))
     throw damagedFileError(path, `its rows do not match the services in ${RUN_MANIFEST_FILE}`);
+  const metrics =
+    METRICS_TABLE.file in run.tables && designs.length <= DETAILED_DESIGNS_MAX
+      ? await readRows(verifiedResultFilePath(folder, METRICS_TABLE.file), METRICS_TABLE)
+      : [];
   return {
     folder,
     run: {
@@ -212,16 +238,13 @@ export async function readSweep(folder: string): Promise<StoredSweep> {
       recommendation: recommendationWithTrades(run) ?? recommendationFromIntervals(run, designs),
       diagnostics: run.diagnostics ?? sweepWarnings(run, designs, []),
     },
-    designs,
+    designs: withAgreement(run, designs, metrics),
     sensitivities: sensitivitiesPerPeriod(
       run,
       await readRows(verifiedResultFilePath(folder, SENSITIVITY_TABLE.file), SENSITIVITY_TABLE),
     ),
     currency,
-    metrics:
-      METRICS_TABLE.file in run.tables && designs.length <= DETAILED_DESIGNS_MAX
-        ? await readRows(verifiedResultFilePath(folder, METRICS_TABLE.file), METRICS_TABLE)
-        : [],
+    metrics,
     scenario: readStoredScenario(folder, run.scenario.sha256),
     request,
   };

@@ -25,6 +25,7 @@ import {
   type TableColumn,
   text,
 } from "../document/document.ts";
+import { areDrills, isDrill } from "./period.ts";
 import { withConfidenceLevel } from "./services.ts";
 
 export interface QuorumOfDesign {
@@ -155,9 +156,9 @@ function omittedRowsText(count: number): ReturnType<typeof text> {
 
 /** Leaves out the drills among `runs`, unless all are drills. */
 export function quorumsOfRunsSection(runs: readonly Result[], prefix = ""): Section | undefined {
-  if (runs.every(({ run }) => run.happened !== undefined)) return quorumsOfDrillsSection(runs, prefix);
+  if (areDrills(runs)) return quorumsOfDrillsSection(runs, prefix);
   const rows = runs
-    .filter(({ run }) => run.happened === undefined)
+    .filter((result) => !isDrill(result))
     .flatMap(({ run, quorums = [] }) =>
       quorums.map((quorum) => ({ ...quorum, design: runs.length > 1 ? run.scenario.name : undefined })),
     );

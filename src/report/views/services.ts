@@ -2,21 +2,17 @@
  * Helpers for both run reports and comparison reports. They select the services to show and format their
  * names, availability and downtime.
  */
+
 import { isPooled } from "../../metrics/definitions/service/copies.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/estimates/result.ts";
 import { isParameterUncertaintyDominant } from "../../metrics/estimates/verdict-reason.ts";
-import {
-  DEFAULT_PRECISION_GOAL,
-  formatPrecision,
-  precisionReached,
-  relativeHalfWidthOf,
-} from "../../runner/precision.ts";
+import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
-import { hasQualifier } from "../../statistics/qualifiers.ts";
-import { type Estimate, formatDuration, formatExactPercent } from "../../text/format/format.ts";
+import { isAgreed } from "../../statistics/qualifiers.ts";
+import { type Estimate, formatExactPercent } from "../../text/format/format.ts";
 import {
   DURATION_UNIT_SCALE,
   formatRoughEstimate,
@@ -36,6 +32,7 @@ import {
   hasSloBelowDowntimeFloor,
   isBelowDowntimeFloor,
 } from "./floor.ts";
+import { drillTimeCell } from "./period.ts";
 import { byImportance, importancesOf, isAlwaysShown, type ServiceImportance } from "./service-importance.ts";
 import { CHART_TONE_BY_VERDICT } from "./verdict.ts";
 
@@ -196,13 +193,9 @@ export function scriptDegradedCell(service: ServiceEstimates): Cell | undefined 
 
 function scriptTotalCell(service: ServiceEstimates, perYear: Interval): Cell {
   const total = scaleInterval(perYear, service.observed / YEAR);
-  if (total.estimate === 0) return { estimate: "none", interval: "" };
-  const isImprecise =
-    !hasQualifier(perYear, "unvarying") &&
-    (relativeHalfWidthOf(total) ?? 0) > DEFAULT_PRECISION_GOAL.precision;
-  return isImprecise || isParameterUncertaintyDominant(service)
+  return total.estimate > 0 && isParameterUncertaintyDominant(service)
     ? formatRoughInterval(total, DURATION_UNIT_SCALE)
-    : { estimate: formatDuration(total.estimate), interval: "" };
+    : drillTimeCell(total, isAgreed(perYear));
 }
 
 /** Says which kinds of uncertainty the confidence intervals of these runs cover. */

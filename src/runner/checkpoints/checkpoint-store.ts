@@ -22,6 +22,8 @@ import { sha256 } from "../../storage/sha256.ts";
 import { columnBatchForTable, rowsOfReplicationRange } from "../../tables/batch-rows.ts";
 import { batchesByteLength, type ColumnBatch, type TableDefinition } from "../../tables/table.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
+import { simulationKeyOf } from "../fingerprint.ts";
+import type { DesignCheckpointBlocks } from "./kept-replications.ts";
 
 /**
  * The shortest and longest time between checkpoints, in milliseconds. Within these limits, the interval is a
@@ -39,8 +41,10 @@ const BYTES_MAX = 1 << 21;
 export interface CheckpointedDesign {
   /** The index of this design (scenario, variant or sweep point) among those that are run together. */
   readonly number: number;
-  /** Identifies the design by its content instead of its number, so that another study can reuse its rows. */
-  readonly key?: string;
+  /**
+   * If set, the design is identified by its content and this seed, so that another study can reuse its rows.
+   */
+  readonly seed?: string;
   readonly model: Model;
   readonly plan: BranchPlan | undefined;
   /** The tables whose rows are saved. */
@@ -87,9 +91,18 @@ export class CheckpointStore {
     return this.#isEmpty;
   }
 
-  /** Returns the blocks of the design with the index `number`, apart from those that are not yet flushed. */
-  blocksOf(number: number): readonly StoredCheckpointBlock[] {
-    return this.#stored.get(this.#names.get(number) ?? "") ?? [];
+  /**
+   * Returns the flushed blocks of each distinct design, given the replications of each design by its number.
+   * Their order does not depend on the order in which the designs were simulated.
+   */
+  designsWith(counts: readonly number[]): DesignCheckpointBlocks[] {
+    const simulated = [...counts.keys()].filter((number) => counts[number] > 0);
+    return groupByKey(simulated, (number) => this.#names.get(number) ?? "")
+      .sort(([a], [b]) => (a < b ? -1 : 1))
+      .map(([name, numbers]) => ({
+        blocks: this.#stored.get(name) ?? [],
+        replications: Math.max(...numbers.map((number) => counts[number])),
+      }));
   }
 
   wasSavedEarlier(number: number): boolean {
@@ -97,7 +110,9 @@ export class CheckpointStore {
   }
 
   of(design: CheckpointedDesign): DesignCheckpoints {
-    const { number, key = number, plan, tables, thinned = (batches) => batches } = design;
+    const { number, seed, model, plan, tables, thinned = (batches) => batches } = design;
+    const inputs = [seed, plan?.lasting, tables.map(({ name }) => name)];
+    const key = seed === undefined ? number : simulationKeyOf(model, inputs);
     // The name includes a hash of the importance-sampling plan (which failures to inject, and how often),
     // because results saved under one plan cannot be reused under another.
     const name = `${key} ${plan ? sha256([String(plan.classes), String(plan.frequencies)]).slice(0, 16) : "plain"}`;

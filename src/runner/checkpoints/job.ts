@@ -37,6 +37,9 @@ import {
   wrapRequestWithChecksum,
 } from "./request.ts";
 
+/** These commands identify their designs by content, so they can reuse those of any earlier request. */
+const COMMANDS_BY_CONTENT: readonly StoredRequest["command"][] = ["sweep", "advise", "size"];
+
 /** Shard `number` (counted from 1) out of `of` equal shards of a run's replications. */
 export interface Shard {
   readonly number: number;
@@ -117,13 +120,12 @@ export class ResumableJob {
         `${output.folder} already has ${formatCount(this.earlierReplications ?? 0)} replications; request at least that many`,
       );
     const stale = staleCheckpointKeys(output.folder, request, options.part !== undefined);
-    // A sweep identifies its designs by their content, so it can reuse those of any earlier sweep.
-    const isSweep = request.command === "sweep";
-    if (isSweep && !options.part) adoptCheckpoints(output, stale, key);
+    const isByContent = COMMANDS_BY_CONTENT.includes(request.command);
+    if (isByContent && !options.part) adoptCheckpoints(output, stale, request);
     if (stale.length > 0) output.removeUnfinished((name) => stale.includes(checkpointKey(name) ?? key));
-    const kept = isSweep ? readKeptReplications(output.folder) : [];
+    const kept = isByContent ? readKeptReplications(output.folder) : [];
     this.checkpoints = new CheckpointStore(output.unfinished, key, kept);
-    this.#pilot = new PilotStore(output.folder, this.reusesResult || isSweep);
+    this.#pilot = new PilotStore(output.folder, this.reusesResult || isByContent);
     this.#saveRequest("started");
   }
 
@@ -182,8 +184,7 @@ export class ResumableJob {
    */
   keepReplications(counts: readonly number[]): void {
     this.checkpoints.flush();
-    const designs = counts.map((replications, i) => ({ replications, blocks: this.checkpoints.blocksOf(i) }));
-    writeKeptReplications(this.#output.staged, designs);
+    writeKeptReplications(this.#output.staged, this.checkpoints.designsWith(counts));
   }
 
   /**
@@ -252,11 +253,16 @@ export function shardRange({ number, of }: Shard, total: number): { first: numbe
   return { first, count: Math.floor((number * total) / of) - first };
 }
 
-/** Gives the `stale` checkpoints of an interrupted sweep to the sweep `key`, if this version wrote them. */
-function adoptCheckpoints({ folder, unfinished }: LockedResultsFolder, stale: string[], key: string): void {
+/** Gives the `stale` checkpoints of the same command to `request`, if this version wrote them. */
+function adoptCheckpoints(
+  { folder, unfinished }: LockedResultsFolder,
+  stale: string[],
+  request: StoredRequest,
+): void {
   const begun = unlessDamaged(() => readUnfinishedRunRequest(folder));
-  if (begun?.command !== "sweep" || whyNotReusable(begun) || !stale.includes(checkpointKeyOf(begun))) return;
-  const old = checkpointKeyOf(begun);
+  if (begun?.command !== request.command || whyNotReusable(begun)) return;
+  const [old, key] = [begun, request].map(checkpointKeyOf);
+  if (!stale.includes(old)) return;
   withFileErrorContext(unfinished, "written", () => {
     for (const name of readdirSync(unfinished).filter((each) => checkpointKey(each) === old))
       renameSync(join(unfinished, name), join(unfinished, name.replace(old, key)));

@@ -1,7 +1,7 @@
 /**
- * Keeps the replications of a finished sweep in its results folder, so that `resume` can extend it. The
- * checkpoints are regrouped into blocks with fixed boundaries, which makes the file independent of timing and
- * sharding.
+ * Keeps the replications of a finished sweep or search in its results folder, for a later command to reuse.
+ * The checkpoints are regrouped into blocks with fixed boundaries, which makes the file independent of timing
+ * and sharding.
  */
 import { join } from "node:path";
 import { writeAtomically } from "../../storage/atomic-file.ts";

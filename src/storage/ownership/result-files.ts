@@ -51,6 +51,7 @@ const FILES_BY_COMMAND: Readonly<Record<StoredCommand, readonly string[]>> = {
   advise: [
     ...SCENARIO_FILES,
     tables.ADVICE_TABLE.file,
+    files.KEPT_REPLICATIONS_FILE,
     files.ADVISED_SCENARIO_FILE,
     files.ADVISED_OUTAGE_LOG_FILE,
   ],
@@ -58,6 +59,7 @@ const FILES_BY_COMMAND: Readonly<Record<StoredCommand, readonly string[]>> = {
     ...SCENARIO_FILES,
     ...namesOf(tables.SIZED_DESIGNS_TABLE, tables.BILL_OF_MATERIALS_TABLE),
     ...Object.values(files.SIZE_OUTPUT_FILES),
+    files.KEPT_REPLICATIONS_FILE,
   ],
 };
 

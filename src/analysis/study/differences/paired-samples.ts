@@ -114,10 +114,17 @@ export function differenceOfSamples(
   );
   const hasOnlySamplingError =
     uncertainty.isNone && fixedDifference === 0 && !isWidenedForUnsampledHarm(difference);
+  const margins = { below: lasting.below + unseen.below, above: lasting.above + unseen.above };
+  // Identical replications give no bounds, so only harm that they have missed can offset a fixed cost.
+  const verdictIfAlike = isWidenedForUnsampledHarm(difference)
+    ? verdictOfDifference(
+        fixedDifference - over * margins.below,
+        fixedDifference + over * margins.above,
+        "undecided",
+      )
+    : verdictOfDifference(fixedDifference, fixedDifference, "alike");
   const verdict =
-    paired.verdict === "alike" && !isWidenedForUnsampledHarm(difference)
-      ? verdictOfDifference(fixedDifference, fixedDifference, "alike")
-      : verdictOfDifference(lower, upper, "undecided");
+    paired.verdict === "alike" ? verdictIfAlike : verdictOfDifference(lower, upper, "undecided");
   const isNegligible = Math.abs(estimate) < Math.min(earlier.negligible ?? 0, later.negligible ?? 0);
   const row = normalizeRow(DIFFERENCES_TABLE, {
     ...compared,
@@ -140,7 +147,7 @@ export function differenceOfSamples(
   PAIRINGS.set(row, {
     samples: [first, second],
     over,
-    margins: { below: lasting.below + unseen.below, above: lasting.above + unseen.above },
+    margins,
     unseen,
     uncertainty,
   });

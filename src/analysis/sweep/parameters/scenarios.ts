@@ -1,12 +1,12 @@
 /** The scenarios of a sweep. If there are several, the choice among them is the sweep's first parameter. */
 
-import { isScriptOnly } from "../../../model/injection/without-random-faults.ts";
 import type { Model } from "../../../model/model.ts";
 import type { ResolvedScenario } from "../../../scenario/index.ts";
 import { variantFolderName } from "../../../storage/folder/variant-folder.ts";
 import { formatPeriodLength } from "../../../text/format/span.ts";
 import { expectedOneOfText } from "../../../text/nearest.ts";
 import { UsageError } from "../../../usage-error.ts";
+import { periodMismatchOf } from "../../study/periods.ts";
 import type { DesignPoint } from "../designs/design.ts";
 import type { ParameterValue, SweepParameter } from "./parameter.ts";
 
@@ -90,11 +90,7 @@ export function checkScenariosComparable(models: readonly Model[]): void {
       throw new UsageError(
         `${first.name} and ${model.name} have different warm-up periods; give them the same warmUp`,
       );
-    if (isScriptOnly(model) !== isScriptOnly(first)) {
-      const [scripted, random] = isScriptOnly(model) ? [model, first] : [first, model];
-      throw new UsageError(
-        `${scripted.name} has only scripted faults, so its downtime cannot be compared with the yearly downtime of ${random.name}; sweep them separately`,
-      );
-    }
   }
+  const mismatch = periodMismatchOf(models);
+  if (mismatch !== undefined) throw new UsageError(mismatch);
 }

@@ -316,17 +316,17 @@ export class SweepEvaluator {
       sampling.prescanned && threads.prefetchPlacementEntries?.(),
     ];
     if ((await unlessAborted(Promise.all(searches), this.#options.signal)) === undefined) return undefined;
-    const accumulator = new DesignAccumulator(
-      reportedServicesOfDesign(this.#sweep.candidates[design.point], this.services),
-      summarizeModel(design.model, sampling.runner.plan, sampling.prescanned),
-      Math.max(
+    const accumulator = new DesignAccumulator({
+      model: summarizeModel(design.model, sampling.runner.plan, sampling.prescanned),
+      watched: reportedServicesOfDesign(this.#sweep.candidates[design.point], this.services),
+      leastReplications: Math.max(
         leastReplicationsOf(sampling, design.model),
         design.model.unknowns ? PARAMETER_SAMPLE_HALF_COUNT : 0,
       ),
-      this.#serviceIndexesOf(design.point),
-      this.#unshared,
-      parameterUncertaintyOf(this.#options.seed, design.model),
-    );
+      judged: this.#serviceIndexesOf(design.point),
+      unshared: this.#unshared,
+      uncertainty: parameterUncertaintyOf(this.#options.seed, design.model),
+    });
     return new Evaluation(sampling, accumulator, this.#options.seed);
   }
 }

@@ -1,25 +1,8 @@
 /** Accumulates the replications of one design point of a sweep and reduces them to estimates. */
 
-import { AssumptionDowntimeAccumulator } from "../../../metrics/accumulators/assumed-downtime.ts";
-import {
-  addAttributedDowntime,
-  type DowntimeAttributionAccumulator,
-  ServiceAttributions,
-} from "../../../metrics/accumulators/attributed-downtime.ts";
-import { NumberList } from "../../../metrics/accumulators/number-list.ts";
-import { QuorumAccumulator } from "../../../metrics/accumulators/quorum-accumulator.ts";
-import type { RecoverySavingsAccumulator } from "../../../metrics/accumulators/recovery-savings.ts";
-import { RolloutAccumulator } from "../../../metrics/accumulators/rollout-accumulator.ts";
-import {
-  ACTIVITY_COLUMNS,
-  type ActivityColumn,
-  forEachOutageWithChainRows,
-  type ModelSummary,
-  type ServiceRecords,
-} from "../../../metrics/accumulators/run-accumulator.ts";
+import { type ModelSummary, RunAccumulator } from "../../../metrics/accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../../metrics/accumulators/service-accumulator.ts";
-import { ServiceAccumulators, serviceTablesOf } from "../../../metrics/accumulators/service-accumulators.ts";
-import type { ViolationCauseAccumulator } from "../../../metrics/accumulators/violation-causes.ts";
+import { serviceTablesOf } from "../../../metrics/accumulators/service-accumulators.ts";
 import { estimateCatalogMetrics } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
 import { estimateAssumptionEffects } from "../../../metrics/definitions/service/assumptions.ts";
@@ -56,21 +39,14 @@ import type { Interval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import type { ReplicationGroupMeans } from "../../../statistics/sensitivity/noisy-output.ts";
 import { parameterSampleIndexOf } from "../../../statistics/uncertainty/parameter-samples.ts";
-import {
-  NO_PARAMETER_UNCERTAINTY,
-  type ParameterUncertaintyEstimator,
-} from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import type { ParameterUncertaintyEstimator } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
 import { assumptionEffects } from "../../../statistics/uncertainty/plausible-range.ts";
-import { taskRowsForTable } from "../../../tables/batch-rows.ts";
-import type { ColumnBatch } from "../../../tables/table.ts";
 import {
   ACTIVITY_TABLE,
   CAUSAL_CHAINS_TABLE,
   INCIDENTS_TABLE,
-  OUTAGES_TABLE,
   QUORUM_EVENTS_TABLE,
   QUORUMS_TABLE,
-  REPLICATIONS_TABLE,
   ROLLOUTS_TABLE,
   RULE_VIOLATIONS_TABLE,
   SAMPLES_TABLE,
@@ -201,104 +177,52 @@ export function checkpointedTablesOf(model: Model): Pick<CheckpointedDesign, "ta
   };
 }
 
-/** Accumulates the replications of one design point, and computes its estimates from them. */
-export class DesignAccumulator implements DesignObservations, ServiceRecords {
-  readonly services: readonly ServiceAccumulator[];
-  readonly uncertainty: ParameterUncertaintyEstimator;
+interface DesignAccumulation {
+  readonly model: ModelSummary;
+  readonly watched: readonly ReportedService[];
+  readonly leastReplications?: number;
+  /** The indexes of the services that a selection observes, in its order. */
+  readonly judged?: readonly number[];
+  /** The names of the services that the total cost leaves out. */
+  readonly unshared?: readonly string[];
+  readonly uncertainty?: ParameterUncertaintyEstimator;
+}
+
+/** Estimates the reported services of one design. It tracks all services, because they bound each other. */
+export class DesignAccumulator extends RunAccumulator implements DesignObservations {
   readonly leastReplications: number;
   readonly #watched: readonly ReportedService[];
-  /** The indexes of the services that a selection observes, in its order. */
   readonly #judged: readonly number[];
-  /** The names of the services that the total cost leaves out. */
   readonly #unshared: readonly string[];
-  readonly model: ModelSummary;
-  readonly #records: ServiceAccumulators;
-  readonly #attributions: ServiceAttributions;
-  readonly savings: RecoverySavingsAccumulator | undefined;
-  readonly violationCauses: ViolationCauseAccumulator | undefined;
-  readonly #assumed: AssumptionDowntimeAccumulator | undefined;
-  readonly activity = Object.fromEntries(ACTIVITY_COLUMNS.map((name) => [name, new NumberList()])) as Record<
-    ActivityColumn,
-    NumberList
-  >;
-  readonly quorums: QuorumAccumulator;
-  readonly rollouts: RolloutAccumulator;
-  #replications = 0;
 
-  constructor(
-    watched: readonly ReportedService[],
-    model: ModelSummary,
+  constructor({
+    model,
+    watched,
     leastReplications = 0,
-    judged = watched.map(({ index }) => index),
-    unshared: readonly string[] = [],
-    uncertainty = NO_PARAMETER_UNCERTAINTY,
-  ) {
-    this.uncertainty = uncertainty;
-    this.#unshared = unshared;
-    this.#judged = judged;
-    this.leastReplications = leastReplications;
-    this.#watched = watched;
-    this.model = model;
-    this.violationCauses = model.createViolationCauses?.();
-    this.quorums = new QuorumAccumulator(model.quorums);
-    this.rollouts = new RolloutAccumulator(model.changes);
-    this.savings = model.createSavings?.();
-    this.#assumed = model.assumptions && new AssumptionDowntimeAccumulator(model.assumptions);
+    judged,
+    unshared = [],
+    uncertainty,
+  }: DesignAccumulation) {
+    const reported = watched.map(({ index }) => index);
     const needsOutages = model.services.some(
       ({ yearly, budgets }) => yearly !== undefined || budgets !== undefined,
     );
-    // All services are tracked, because they bound each other and `watched` depends on the other designs.
-    this.#records = new ServiceAccumulators(model, undefined, needsOutages ? undefined : OUTAGES_MAX);
-    this.services = model.services.map((_, service) => this.#records.of(service));
-    this.#attributions = new ServiceAttributions(this.services);
-  }
-
-  get attributed(): readonly DowntimeAttributionAccumulator[] {
-    return this.#attributions.expected;
-  }
-
-  get replications(): number {
-    return this.#replications;
-  }
-
-  /** Adds the next batch of replications, which must arrive in order. */
-  add(batches: readonly ColumnBatch[]): void {
-    this.#records.add(batches);
-    this.quorums.add(batches);
-    this.rollouts.add(batches);
-    this.violationCauses?.add(batches);
-    const outages = taskRowsForTable(batches, OUTAGES_TABLE);
-    addAttributedDowntime(
-      this.#attributions.own,
-      this.model,
-      taskRowsForTable(batches, REPLICATIONS_TABLE),
-      outages,
-    );
-    if (this.#assumed ?? this.savings) this.#addChains(batches);
-    const activity = taskRowsForTable(batches, ACTIVITY_TABLE).columns;
-    for (const name of ACTIVITY_COLUMNS) this.activity[name].pushAll(activity[name]);
-    this.#replications += activity.events.length;
-  }
-
-  #addChains(batches: readonly ColumnBatch[]): void {
-    const [outages, chains] = [
-      taskRowsForTable(batches, OUTAGES_TABLE),
-      taskRowsForTable(batches, CAUSAL_CHAINS_TABLE),
-    ];
-    const incidents = taskRowsForTable(batches, INCIDENTS_TABLE);
-    forEachOutageWithChainRows(outages, chains, (outage, first, end) => {
-      if (this.#watched.some(({ index }) => index === outages.columns.service[outage]))
-        this.#assumed?.addOutage(outages.columns, outage, chains.columns, first, end, incidents);
-      this.savings?.addOutage(outages.columns, outage, chains.columns.part.subarray(first, end));
+    super(model, uncertainty, {
+      reported: new Set(reported),
+      outagesMax: needsOutages ? undefined : OUTAGES_MAX,
     });
+    this.leastReplications = leastReplications;
+    this.#watched = watched;
+    this.#judged = judged ?? reported;
+    this.#unshared = unshared;
   }
 
   unavailabilities(service: number): Float64Array {
-    return this.#records.of(this.#judged[service]).downtimeShares.values();
+    return this.services[this.#judged[service]].downtimeShares.values();
   }
 
   sloValues(service: number, slo: Slo): Float64Array {
-    return sloMeasureByReplication(this.#records.of(this.#judged[service]), slo);
+    return sloMeasureByReplication(this.services[this.#judged[service]], slo);
   }
 
   /**
@@ -306,18 +230,17 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
    * (see `replicationGroupOf`), use only the first stage.
    */
   result(confidence: number, { replications = Infinity, isUncertain }: FirstStage = {}): SweepDesignResult {
-    if (this.#replications === 0) return EMPTY_SWEEP_DESIGN_RESULT;
+    if (this.replications === 0) return EMPTY_SWEEP_DESIGN_RESULT;
     const { uncertainty } = this;
-    const groups = Array.from({ length: Math.min(replications, this.#replications) }, (_, replication) =>
+    const groups = Array.from({ length: Math.min(replications, this.replications) }, (_, replication) =>
       replicationGroupOf(replication, isUncertain),
     );
     const groupCounts = new Float64Array(new Set(groups).size);
     for (const group of groups) groupCounts[group]++;
     const numbers = this.#watched.map(({ index }) => index);
-    const recordOf = (service: number) => this.#records.of(service);
     const unavailability = unavailabilitiesOfRun(this, confidence);
     const services = this.#watched.map((service) => {
-      const record = recordOf(service.index);
+      const record = this.services[service.index];
       const estimates = estimateService(service, record, unavailability[service.index], confidence, {
         uncertainty,
       });
@@ -331,7 +254,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
     });
     const cost = estimateCost(withoutPricesOf(this, this.#unshared), confidence);
     return {
-      replications: this.#replications,
+      replications: this.replications,
       services,
       groupCounts,
       sets: estimateSetMeans(this, confidence),
@@ -347,7 +270,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
       downtimeCost: cost.cost_downtime_period,
       assumedShares: services.map(({ thresholds }, i) => ({
         hasSlo: thresholds.length > 0,
-        shares: this.#assumed === undefined ? [] : assumptionEffects(this.#assumed.of(numbers[i])),
+        shares: this.assumed === undefined ? [] : assumptionEffects(this.assumed.of(numbers[i])),
       })),
       causes: this.attributed.flatMap((attributed, service) =>
         rootCauseRowsOf(this.model, service, attributed, {
@@ -357,7 +280,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
       ),
       unseen: services.flatMap((service, i) =>
         hasUnseenFailures(service)
-          ? describeWorstUnseenFailure(service.name, recordOf(numbers[i]), this.model.causes)
+          ? describeWorstUnseenFailure(service.name, this.services[numbers[i]], this.model.causes)
           : [],
       ),
     };
@@ -370,8 +293,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
     unavailability: Interval,
   ): VerdictQualifier | undefined {
     if (!estimates.thresholds.some(isNearErrorBudget)) return undefined;
-    const run = { replications: this.#replications, assumed: this.#assumed };
-    const effects = estimateAssumptionEffects(run, service, unavailability, unavailability.confidence);
+    const effects = estimateAssumptionEffects(this, service, unavailability, unavailability.confidence);
     const range = effects && complementInterval(effects.range);
     return verdictQualifierOf({
       ...estimates,

@@ -88,8 +88,7 @@ export class SweepPreparer {
       return outages.map((outage) => ({ ...outage, seconds: errors.duration * outage.seconds }));
     };
     const sampling = await prepareSampling({ ...threads, prescan }, choice, this.#options);
-    const key = simulationKeyOf(model, [this.#options.seed, choice.plan?.lasting]);
-    const stored = { number: point, key, model, ...checkpointedTablesOf(model) };
+    const stored = { number: point, seed: this.#options.seed, model, ...checkpointedTablesOf(model) };
     return { ...sampling, runner: this.#job.withCheckpoints(sampling.runner, stored) };
   }
 

@@ -16,6 +16,7 @@ import {
 } from "../../document/document.ts";
 import type { BatchReportData } from "../../read/batch.ts";
 import type { ShellCommand } from "../../read/run-data.ts";
+import { isDrill } from "../period.ts";
 import { sloMarginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { replicationsText } from "../run/sentences.ts";
@@ -88,7 +89,7 @@ export function batchDocument(
  */
 function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
   const downtimeOf = ({ service }: BatchRow): number => service.metrics.downtime_per_year.estimate;
-  const rated = rows.filter(({ result }) => result.run.happened === undefined);
+  const rated = rows.filter(({ result }) => !isDrill(result));
   if (rated.length === 0) return false;
   const services = groupByKey(
     rated.toSorted((a, b) => downtimeOf(b) - downtimeOf(a)),

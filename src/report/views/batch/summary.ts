@@ -19,8 +19,9 @@ import {
 } from "../../document/document.ts";
 import { costTable } from "../compare/costs.ts";
 import { largestCauseCell, sideBySideSection } from "../compare/side-by-side.ts";
-import { areAllScripted, ONE_SCREEN_TABLE_ROWS_MAX, servicesThatFitTable } from "../compare/summary.ts";
+import { ONE_SCREEN_TABLE_ROWS_MAX, servicesThatFitTable } from "../compare/summary.ts";
 import { omittedCausesLine } from "../omissions.ts";
+import { areDrills, isDrill } from "../period.ts";
 import { quorumsOfRunsSection } from "../quorums.ts";
 import { rolloutsOfRunsSection } from "../rollouts.ts";
 import { errorBudgetRows, errorBudgetTable } from "../run/budgets.ts";
@@ -72,7 +73,7 @@ export function batchRows(runs: readonly Result[], most = Infinity): BatchRow[] 
  */
 export function metricsByRunSection(runs: readonly Result[]): Blocks {
   return [
-    fitInColumns(runs, 0) && !areAllScripted(runs) && sideBySideSection(runs),
+    fitInColumns(runs, 0) && !areDrills(runs) && sideBySideSection(runs),
     quorumsOfRunsSection(runs),
     rolloutsOfRunsSection(runs),
   ];
@@ -80,7 +81,7 @@ export function metricsByRunSection(runs: readonly Result[]): Blocks {
 
 function fitInColumns(runs: readonly Result[], unfinished: number): boolean {
   // Beside yearly rates, the total of a drill would be scaled to a year too.
-  const isMixed = runs.some(({ run }) => run.happened !== undefined) && !areAllScripted(runs);
+  const isMixed = runs.some(isDrill) && !areDrills(runs);
   return (
     !isMixed && runs.length + unfinished <= SIDE_BY_SIDE_SCENARIOS_MAX && comparableCosts(runs).length <= 1
   );
@@ -115,7 +116,9 @@ function hasOpenSlo({ thresholds }: ServiceResult): boolean {
 
 /** Returns a heading that counts the SLO verdicts of all runs. */
 export function batchHeadline(runs: readonly Result[]): string {
-  return sloHeadline(runs.flatMap(({ services }) => services));
+  const headline = sloHeadline(runs.flatMap(({ services }) => services));
+  const [reason, ...others] = new Set(undecidedReasonsOf(runs).map((each) => each.reason));
+  return reason === undefined || others.length > 0 ? headline : `${headline} (${reason})`;
 }
 
 /** Returns a warning that names the interrupted `runs` and the scenarios in `notRun`, if there are any. */
@@ -179,8 +182,19 @@ export function verdictsTable(
     ["scenario", scenarioCell],
     ["service", ({ result, service }) => serviceNameCell(result, service)],
     ["SLO", sloCell],
-    [numericColumn(withConfidenceLevel("downtime per year", rows[0].result.run)), batchDowntimeCell],
-    [numericColumn("degraded per year"), batchDegradedCell],
+    [
+      numericColumn(withConfidenceLevel("downtime per year", rows[0].result.run)),
+      ({ result, service }) => !isDrill(result) && downtimeCell(service),
+    ],
+    [
+      numericColumn("downtime per drill"),
+      ({ result, service }) => isDrill(result) && scriptDowntimeCell(service),
+    ],
+    [numericColumn("degraded per year"), ({ result, service }) => !isDrill(result) && degradedCell(service)],
+    [
+      numericColumn("degraded per drill"),
+      ({ result, service }) => isDrill(result) && scriptDegradedCell(service),
+    ],
     [
       numericColumn("chance of data loss per year"),
       ({
@@ -188,7 +202,7 @@ export function verdictsTable(
         service: {
           metrics: { chance_of_data_loss: chance },
         },
-      }) => result.run.happened === undefined && chance && formatRareChance(chance).estimate,
+      }) => !isDrill(result) && chance && formatRareChance(chance).estimate,
     ],
     [
       { title: "main root cause", isOptional: true },
@@ -210,29 +224,13 @@ function sloCell({ service }: BatchRow): Cell | undefined {
   return { estimate: others.length > 0 ? cell.estimate : target, interval: doubt, tone: cell.tone };
 }
 
-/** Formats the downtime per year. A run with scripted faults has no rates, so it shows its total instead. */
-function batchDowntimeCell({ result, service }: BatchRow): Cell {
-  if (result.run.happened === undefined) return downtimeCell(service);
-  return withRemark(scriptDowntimeCell(service), "scripted, in total");
-}
-
-function batchDegradedCell({ result, service }: BatchRow): Cell | undefined {
-  if (result.run.happened === undefined) return degradedCell(service);
-  const cell = scriptDegradedCell(service);
-  return cell && withRemark(cell, "in total");
-}
-
-function withRemark({ estimate, interval }: Cell, remark: string): Cell {
-  return { estimate, interval: interval ? `${interval}; ${remark}` : remark };
-}
-
 /**
  * Returns a table of the error budgets of SLOs that have a window, exclude maintenance or apply only in
  * certain hours. Runs with scripted faults are left out, because they have no rates.
  */
 function budgetsTable(rows: readonly BatchRow[]): TableBlock | undefined {
   const budgets = rows
-    .filter(({ result }) => result.run.happened === undefined)
+    .filter(({ result }) => !isDrill(result))
     .flatMap(({ result, service }) =>
       errorBudgetRows([service]).map((row) => ({
         ...row,
@@ -260,17 +258,20 @@ function missedLines(runs: readonly Result[]): TextLine[] {
   });
 }
 
-/** Says why SLOs are undecided, with one line for each reason. */
-function undecidedLines(runs: readonly Result[]): string[] {
-  const open = runs.flatMap(({ run, services }) =>
+function undecidedReasonsOf(runs: readonly Result[]): { name: string; reason: string }[] {
+  return runs.flatMap(({ run, services }) =>
     services.flatMap((service) => {
       const reason = serviceSloVerdictCell(service)?.interval;
       return reason ? { name: run.scenario.name, reason } : [];
     }),
   );
-  const reasons = groupByKey(open, ({ reason }) => reason);
-  return reasons.map(([reason, found]) => {
+}
+
+/** Says why SLOs are undecided, with one line for each reason. The headline gives a single reason. */
+function undecidedLines(runs: readonly Result[]): string[] {
+  const reasons = groupByKey(undecidedReasonsOf(runs), ({ reason }) => reason);
+  return (reasons.length > 1 ? reasons : []).map(([reason, found]) => {
     const names = found.map(({ name }) => name);
-    return `Reason for undecided SLOs${reasons.length > 1 ? ` in ${formatAbridgedNameList(names, Infinity)}` : ""}: ${reason}.`;
+    return `Reason for undecided SLOs in ${formatAbridgedNameList(names, Infinity)}: ${reason}.`;
   });
 }

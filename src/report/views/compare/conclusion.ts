@@ -10,6 +10,7 @@ import {
   formatRoughValue,
   joinEstimateAndInterval,
 } from "../../../text/format/rough.ts";
+import { areDrills, inPeriod } from "../period.ts";
 import { wholePercentChanceText } from "./change.ts";
 import { extraDataLossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
@@ -37,11 +38,19 @@ export interface Conclusion extends VariantRanking {
   readonly data_loss?: VariantRanking;
 }
 
-export function conclusionsOfRuns(
-  runs: readonly Pick<Result, "services">[],
-  differences: readonly Difference[],
-): Conclusion[] {
-  return downtimeConclusionsByService(differences, servicesNeverDown(runs));
+export function conclusionsOfRuns(runs: readonly Result[], differences: readonly Difference[]): Conclusion[] {
+  if (runs.length === 0 || !areDrills(runs))
+    return downtimeConclusionsByService(differences, servicesNeverDown(runs));
+  const inDrill = differences.map((row) =>
+    row.unit === "s/year" ? { ...row, ...inPeriod(runs[0], row), unit: PER_DRILL } : row,
+  );
+  return downtimeConclusionsByService(inDrill, servicesNeverDown(runs));
+}
+
+const PER_DRILL = "s/drill";
+
+function perPeriodOf({ unit }: Difference): string {
+  return unit === PER_DRILL ? "per drill" : "per year";
 }
 
 /** Returns the services that had no outage in any variant. */
@@ -113,7 +122,7 @@ function degradedCaveats(
       .sort((a, b) => b.excess.estimate - a.excess.estimate);
     if (most === undefined) return [];
     const excess = joinEstimateAndInterval(formatRoughInterval(most.excess, DURATION_UNIT_SCALE));
-    return `The service is degraded ${excess} longer per year in ${leader} than in ${most.other}.`;
+    return `The service is degraded ${excess} longer ${perPeriodOf(own[0])} in ${leader} than in ${most.other}.`;
   });
 }
 
@@ -127,7 +136,9 @@ function lossCaveats(
     const [most] = variants
       .flatMap((other) => servicesLosingMoreData(losses, leader, other).map((found) => ({ other, ...found })))
       .sort((a, b) => b.excess.estimate - a.excess.estimate);
-    return most === undefined ? [] : `The service ${extraDataLossClause(most, leader, most.other)}.`;
+    return most === undefined
+      ? []
+      : `The service ${extraDataLossClause(most, leader, most.other, perPeriodOf(losses[0]))}.`;
   });
 }
 
@@ -138,11 +149,15 @@ function neverDownRanking({ variants, first }: PairwiseDifferences): VariantRank
 }
 
 /** Returns the display name of a difference's metric, such as "downtime per year". */
-function measureOf({ metric }: Difference): string {
-  if (metric === "data_lost_per_year") return "data lost per year";
-  if (metric === "degraded_per_year") return "degraded time per year";
-  return metric === "downtime_per_year" ? "downtime per year" : "infrastructure downtime per year";
+function measureOf(difference: Difference): string {
+  return `${MEASURES[difference.metric] ?? "downtime"} ${perPeriodOf(difference)}`;
 }
+
+const MEASURES: Readonly<Record<string, string>> = {
+  data_lost_per_year: "data lost",
+  degraded_per_year: "degraded time",
+  infrastructure_downtime_per_year: "infrastructure downtime",
+};
 
 function rank(pairwise: PairwiseDifferences): VariantRanking {
   const { variants } = pairwise;
@@ -217,7 +232,7 @@ function boundText(undecided: readonly Difference[]): string {
   const bound =
     undecided.length === 1
       ? `${first.variant} changes the ${measureOf(first)} of ${first.than} by ${joinEstimateAndInterval(formatDurationChange(first))}`
-      : `any two of them differ by less than ${formatRoughValue(largest, DURATION_UNIT_SCALE)} per year`;
+      : `any two of them differ by less than ${formatRoughValue(largest, DURATION_UNIT_SCALE)} ${perPeriodOf(first)}`;
   return `: ${bound}, ${confidenceText(first)}`;
 }
 

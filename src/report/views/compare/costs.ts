@@ -3,6 +3,7 @@
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import { unsharedPricedServices } from "../../../analysis/study/differences/shared-prices.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
+import { isAgreed } from "../../../statistics/qualifiers.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import {
@@ -16,8 +17,9 @@ import {
 import { formatPeriodLength } from "../../../text/format/span.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import { formatWarningMessage } from "../../../warnings/catalog.ts";
-import { numericColumn, type TableBlock, table } from "../../document/document.ts";
+import { type Cell, numericColumn, type TableBlock, table } from "../../document/document.ts";
 import { isMissingPriceWarning, missingPriceSentences } from "../missing-price.ts";
+import { areDrills, inPeriod, perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { baselineDifferenceCell, mapEstimate, wholePercentChanceText } from "./change.ts";
 import { extraDataLossClause, servicesLosingMoreData } from "./data-loss.ts";
@@ -42,20 +44,23 @@ export function costTable(
       numericColumn(withConfidenceLevel("cost including downtime", runs[0].run)),
       (result) => {
         const downtime = sharedOutageCostOf(result, unshared);
-        return (
-          downtime &&
-          formatRoughInterval(
-            mapEstimate(downtime, (loss) => priceOf(result) + loss),
-            scale,
-          )
-        );
+        const total = downtime && mapEstimate(downtime, (loss) => priceOf(result) + loss);
+        return total && costCellOf(formatRoughInterval(total, scale), [result]);
       },
     ],
     [
       numericColumn("change vs\u00a0baseline"),
-      ({ run }) => baselineDifferenceCell(pairs, run.scenario.name, scale),
+      (result) =>
+        costCellOf(baselineDifferenceCell(pairs, result.run.scenario.name, scale), [runs[0], result]),
     ],
   ]);
+}
+
+/** Drills whose replications all agree have no interval. */
+function costCellOf(cell: Cell | undefined, results: readonly Result[]): Cell | undefined {
+  const agree = ({ services }: Result): boolean =>
+    services.every(({ metrics }) => isAgreed(metrics.downtime_per_year));
+  return cell && areDrills(results) && results.every(agree) ? { ...cell, interval: "" } : cell;
 }
 
 /** Scenarios that merely stand side by side have no differences, and keep all their services. */
@@ -157,14 +162,17 @@ export function breakEvenLines(
     const caveats = [
       degradedText(gain, cheaper, costlier),
       degradedText(loss, costlier, cheaper),
-      lossText(differences, cheaper, costlier),
-      lossText(differences, costlier, cheaper),
+      lossText(runs[0], differences, cheaper, costlier),
+      lossText(runs[0], differences, costlier, cheaper),
     ].join("");
     if (total === undefined) {
       const hours = mapEstimate(change, (seconds) => (-sign * seconds * cost.period_s) / YEAR / HOUR);
       return subject + breakEvenRate(extra, hours, service, scale) + caveats;
     }
     const avoided = mapEstimate(total, (amount) => extra - sign * amount);
+    // A drill does not say how often its faults occur, and so not whether a design pays off.
+    if (areDrills(runs) && avoided.estimate > 0)
+      return `${subject} over ${formatPeriodLength(cost.period_s)}, and avoids ${formatRoughValue(avoided.estimate, scale)} of outage costs per drill.${caveats}`;
     const chance = sign > 0 ? total.chance_better : 1 - total.chance_better;
     return subject + breakEvenPrice(extra, avoided, chance, scale, caveats !== "") + caveats;
   });
@@ -184,10 +192,16 @@ function degradedText(found: ExtraDegradedTime | undefined, variant: string, oth
  * Returns a sentence on how much more data a service loses in `variant` than in `other`, or an empty string
  * if no service loses more.
  */
-function lossText(differences: readonly Difference[], variant: string, other: string): string {
+function lossText(
+  result: Result,
+  differences: readonly Difference[],
+  variant: string,
+  other: string,
+): string {
   const [found] = servicesLosingMoreData(differences, variant, other);
   if (found === undefined) return "";
-  return ` Service ${found.service} ${extraDataLossClause(found, variant, other)}, which the costs leave out.`;
+  const loss = { ...found, excess: inPeriod(result, found.excess) };
+  return ` Service ${found.service} ${extraDataLossClause(loss, variant, other, perPeriod(result))}, which the costs leave out.`;
 }
 
 /**

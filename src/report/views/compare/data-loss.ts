@@ -36,6 +36,11 @@ export function servicesLosingMoreData(
 /**
  * Returns the message that follows the name of a service that loses more data in `variant` than in `other`.
  */
-export function extraDataLossClause({ excess }: ExtraDataLoss, variant: string, other: string): string {
-  return `loses ${joinEstimateAndInterval(formatRoughInterval(excess, DURATION_UNIT_SCALE))} more of its writes per year in ${variant} than in ${other}`;
+export function extraDataLossClause(
+  { excess }: ExtraDataLoss,
+  variant: string,
+  other: string,
+  period = "per year",
+): string {
+  return `loses ${joinEstimateAndInterval(formatRoughInterval(excess, DURATION_UNIT_SCALE))} more of its writes ${period} in ${variant} than in ${other}`;
 }

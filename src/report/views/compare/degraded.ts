@@ -1,11 +1,9 @@
 /** The degraded time of each variant, and the caveats that it adds to conclusions about downtime and cost. */
 import { SIDE_EFFECTS } from "../../../analysis/study/decision/thresholds.ts";
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
-import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
+import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { DURATION_UNIT_SCALE, formatRoughInterval, formatRoughValue } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
-import type { Cell } from "../../document/document.ts";
 import { DEGRADED_SHOWN_MIN } from "../services.ts";
 import { mapEstimate } from "./change.ts";
 import { PairwiseDifferences } from "./variant-pairs.ts";
@@ -21,15 +19,6 @@ export function isDegradedInAnyRun(runs: readonly Result[], service: string): bo
         name === service && (metrics.degraded_per_year?.estimate ?? 0) >= DEGRADED_SHOWN_MIN,
     ),
   );
-}
-
-/** Formats the degraded time of a service per year, or per replication if its faults were scripted. */
-export function comparedDegradedCell({ metrics, observed }: ServiceResult, isScript: boolean): Cell | string {
-  const degraded = metrics.degraded_per_year;
-  if (degraded === undefined) return "none seen";
-  return isScript
-    ? formatRoughValue((degraded.estimate * observed) / YEAR, DURATION_UNIT_SCALE)
-    : formatRoughInterval(degraded, DURATION_UNIT_SCALE);
 }
 
 export interface ExtraDegradedTime {

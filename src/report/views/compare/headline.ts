@@ -7,6 +7,7 @@ import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.
 import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import { isUnkeptInterval } from "../../../warnings/warning.ts";
 import { isMissingPriceWarning } from "../missing-price.ts";
+import { periodOf } from "../period.ts";
 import {
   criterionText,
   decisionSentences,
@@ -102,7 +103,7 @@ function caveatOf(
   const rivals = names.filter((_, design) => !tied.includes(design));
   for (const leader of chosenDesignsOf(recommendation).map((design) => names[design]))
     for (const rival of rivals) {
-      if (servicesDegradedLonger(differences, leader, rival).length > 0)
+      if (servicesDegradedLonger(differences, leader, rival, periodOf(runs[0])).length > 0)
         return `However, ${leader} is degraded longer than ${rival}.`;
       if (servicesLosingMoreData(differences, leader, rival).length > 0)
         return `However, ${leader} loses more data than ${rival}.`;

@@ -23,6 +23,7 @@ import {
 } from "../batch/summary.ts";
 import { withExactCellsIfRequested } from "../floor.ts";
 import { importGapsSection } from "../import-gaps.ts";
+import { areDrills } from "../period.ts";
 import { quorumsOfRunsSection } from "../quorums.ts";
 import { rolloutsOfRunsSection } from "../rollouts.ts";
 import { type PrintableRun, type RunOutputOptions, warningLinesToPrint } from "../run/output.ts";
@@ -31,7 +32,7 @@ import { replicationsText } from "../run/sentences.ts";
 import { warningsOfRuns, withInterruptionOfUnfinished } from "../warnings.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
-import { areAllScripted, comparisonSummary, ONE_SCREEN_TABLE_ROWS_MAX } from "./summary.ts";
+import { comparisonSummary, ONE_SCREEN_TABLE_ROWS_MAX } from "./summary.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
 export interface SeveralRunsOutputInput {
@@ -129,7 +130,7 @@ function flooredOutput(
       comparisonSummary(compared, { ...summary, rows: Infinity }),
       effects,
       importGapsSection(warningsOfRuns(runs)),
-      !areAllScripted(runs) && [
+      !areDrills(runs) && [
         differencesSection(compared),
         sideBySideSection(runs),
         quorumsOfRunsSection(runs),

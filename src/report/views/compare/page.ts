@@ -9,6 +9,7 @@ import { type Blocks, type Document, type Section, section, text } from "../../d
 import type { RunReportData, RunReportWithCommands, ShellCommand } from "../../read/run-data.ts";
 import { withExactCellsIfRequested } from "../floor.ts";
 import { mainCausesSentence } from "../main-causes.ts";
+import { areDrills } from "../period.ts";
 import { quorumsOfRunsSection } from "../quorums.ts";
 import { rolloutsOfRunsSection } from "../rollouts.ts";
 import { runSections } from "../run/page.ts";
@@ -23,7 +24,7 @@ import { comparisonAnswer } from "./headline.ts";
 import { anyRunHasDataLossOrRecoverySlo, comparedRecoverySection } from "./recovery.ts";
 import { serviceNamesByImportance } from "./service-order.ts";
 import { sideBySideSection } from "./side-by-side.ts";
-import { areAllScripted, comparisonSummary, servicesThatFitTable } from "./summary.ts";
+import { comparisonSummary, servicesThatFitTable } from "./summary.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
 /** The maximum number of variant names in the title. With more variants, the title gives only their count. */
@@ -44,7 +45,7 @@ export function comparisonDocument(
   const answer = differences
     ? comparisonAnswer(compared)
     : { title: "Downtime of each scenario", sentences: [] };
-  const hasRates = !areAllScripted(runs);
+  const hasRates = !areDrills(runs);
   const blocks = [
     engineVersionMismatchWarning(runs.map(({ run }) => run)),
     section(

@@ -1,4 +1,5 @@
 /** What rebalancing gains and costs in each variant, and which setting is recommended. */
+
 import type { RebalancingRecommendation } from "../../../analysis/compare/choice.ts";
 import { ALL_SERVICES } from "../../../analysis/study/differences/difference.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
@@ -12,30 +13,23 @@ import {
   UNITLESS_SCALE,
   type UnitScale,
 } from "../../../text/format/rough.ts";
-import { YEAR } from "../../../text/units.ts";
 import { type Blocks, type Cell, numericColumn, table, text } from "../../document/document.ts";
+import { inPeriod, periodOf, perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { mapEstimate } from "./change.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
 import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
 
-/**
- * Shows each variant's CPU contention next to its migrations, if the variants differ in rebalancing. If
- * `isScript` is set, the table shows totals instead of rates per year.
- */
-export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Blocks {
+/** Shows each variant's CPU contention next to its migrations, if the variants differ in rebalancing. */
+export function rebalancingBlocks(compared: ComparedRuns): Blocks {
   const { runs, differences } = compared;
   if (differencesInMetric(differences, ALL_SERVICES, "migrations_per_year").length === 0) return undefined;
-  const perYear = isScript ? "" : " per year";
+  const period = ` ${perPeriod(runs[0])}`;
   const hasStun = runs.some(({ platform }) => platform.stun_per_year !== undefined);
   // Results of releases before 0.10.0 have only the stun time.
   const hasGaps = runs.some(({ platform }) => platform.migration_interruption_per_year !== undefined);
   const interruption = hasGaps ? "migration_interruption_per_year" : "stun_per_year";
-  const total = (rate: Estimate | undefined, { run }: Result, scale: UnitScale) =>
-    amountCell(
-      rate && mapEstimate(rate, (value) => (isScript ? (value * run.horizon_s) / YEAR : value)),
-      scale,
-    );
+  const total = (rate: Estimate | undefined, result: Result, scale: UnitScale): Cell | undefined =>
+    amountCell(rate && inPeriod(result, rate), scale);
   return [
     table("Contention and migrations in each variant", runs, [
       ["variant", ({ run }) => run.scenario.name],
@@ -44,16 +38,16 @@ export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Bl
         ({ platform }) => amountCell(platform.unmet_cpu_share, PERCENT_SCALE),
       ],
       [
-        numericColumn(`live migrations${perYear}`),
+        numericColumn(`live migrations${period}`),
         (result) => total(result.platform.migrations_per_year, result, UNITLESS_SCALE),
       ],
       [
-        numericColumn(`evictions${perYear}`),
+        numericColumn(`evictions${period}`),
         (result) =>
           hasEvictions(runs) && total(result.platform.rebalancing_evictions_per_year, result, UNITLESS_SCALE),
       ],
       [
-        numericColumn(`${hasGaps ? "interruption" : "stun time"}${perYear}`),
+        numericColumn(`${hasGaps ? "interruption" : "stun time"}${period}`),
         (result) =>
           total(result.platform[interruption], result, DURATION_UNIT_SCALE)?.estimate ??
           (hasStun && "none seen"),
@@ -104,8 +98,7 @@ export function rebalancingRecommendationText(
   const costlier = among.filter((name) => ![variant, ...worse, ...doubtful].includes(name));
   const hasCheaper = inadequate.some((name) => migrations(name) < migrations(variant));
   const more = costlier.some((name) => migrations(name) > migrations(variant));
-  const { horizon_s, warm_up_s, happened } = runs[0].run;
-  const period = happened === undefined ? YEAR : horizon_s - warm_up_s;
+  const period = periodOf(runs[0]);
   const [most] = among
     .flatMap((other) =>
       servicesDegradedLonger(differences, variant, other, period).map((found) => ({ ...found, other })),
@@ -119,7 +112,7 @@ export function rebalancingRecommendationText(
     costlier.length > 0 &&
       `${more ? `The additional ${moves} of` : "Choosing"} ${joined(costlier, more ? "and" : "or")} ${more ? "show" : "shows"} no material gain.`,
     most !== undefined &&
-      `Service ${most.service} is degraded ${joinEstimateAndInterval(formatRoughInterval(most.excess, DURATION_UNIT_SCALE))} longer${happened ? "" : " per year"} than in ${most.other}.`,
+      `Service ${most.service} is degraded ${joinEstimateAndInterval(formatRoughInterval(most.excess, DURATION_UNIT_SCALE))} longer ${perPeriod(runs[0])} than in ${most.other}.`,
     !advice.is_settled &&
       `More replications may ${hasCheaper ? `show that fewer ${moves} suffice` : "change this recommendation"}.`,
   ]

@@ -18,6 +18,7 @@ import {
   type TableColumn,
 } from "../../document/document.ts";
 import type { RunReportData } from "../../read/run-data.ts";
+import { areDrills } from "../period.ts";
 import {
   durationWithoutInterval,
   RECOVERY_HEADING,
@@ -141,7 +142,7 @@ export function recoverySloTable(
     return rows.length === 0 ? [] : { title: `service ${name}`, rows };
   });
   type Row = (typeof groups)[number]["rows"][number];
-  const period = runs.every(({ run }) => run.happened !== undefined) ? "" : "/year";
+  const period = areDrills(runs) ? "" : "/year";
   return groupedTable("Verdicts on the RTOs and RPOs in each variant", groups, [
     [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
     ...KINDS.flatMap((kind): TableColumn<Row>[] => [

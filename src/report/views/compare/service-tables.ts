@@ -2,8 +2,10 @@
 
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { ServiceResult } from "../../../metrics/estimates/result.ts";
+import { isAgreed } from "../../../statistics/qualifiers.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { DURATION_UNIT_SCALE } from "../../../text/format/rough.ts";
+import { formatDuration } from "../../../text/format/format.ts";
+import { DURATION_UNIT_SCALE, formatRoughInterval } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
@@ -16,7 +18,14 @@ import {
 } from "../../document/document.ts";
 import { firstFitting, hasNoWrappedCell } from "../fitting.ts";
 import { downtimeCellOrUnderOneSecond, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withConfidenceLevel } from "../services.ts";
+import { areDrills, periodOf, perPeriod } from "../period.ts";
+import {
+  briefDowntimeCell,
+  downtimeCell,
+  scriptDegradedCell,
+  scriptDowntimeCell,
+  withConfidenceLevel,
+} from "../services.ts";
 import { qualifiedVerdictCell, shortSloTargetText } from "../verdict.ts";
 import {
   baselineDifferenceCell,
@@ -24,34 +33,36 @@ import {
   differenceFromBaseline,
   mapEstimate,
 } from "./change.ts";
-import { comparedDegradedCell, isDegradedInAnyRun } from "./degraded.ts";
+import { isDegradedInAnyRun } from "./degraded.ts";
 import { anyRunHasDataLossOrRecoverySlo, recoveryColumns, type ServiceVariantRow } from "./recovery.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
 const CHANGE = "change vs\u00a0baseline";
 const INFRASTRUCTURE = "infrastructure only";
 
-/**
- * Shows the downtime, degraded time and recovery of the services in `names`. If `isScript` is set, the tables
- * show totals instead of rates per year.
- */
-export function serviceTables(compared: ComparedRuns, names: readonly string[], isScript: boolean): Blocks {
+/** Shows the downtime, degraded time and recovery of the services in `names`. */
+export function serviceTables(compared: ComparedRuns, names: readonly string[]): Blocks {
   const { runs, differences } = compared;
   const { run } = runs[0];
-  const perYear = isScript ? "" : " per year";
-  const factor = ({ observed }: ServiceResult): number => (isScript ? observed / YEAR : 1);
+  const isScript = areDrills(runs);
+  const period = ` ${perPeriod(runs[0])}`;
+  const factor = periodOf(runs[0]) / YEAR;
   const change = (metric: Difference["metric"], span?: string): TableColumn<ServiceVariantRow>[] => [
     [
       numericColumn(span === undefined ? CHANGE : withConfidenceLevel(CHANGE, run), span),
       ({ variant, service }) => {
         const pairs = differencesInMetric(differences, service.name, metric);
         const [cell, pair] = [
-          baselineDifferenceCell(pairs, variant, DURATION_UNIT_SCALE, factor(service)),
+          baselineDifferenceCell(pairs, variant, DURATION_UNIT_SCALE, factor),
           differenceFromBaseline(pairs, variant),
         ];
-        return cell && pair && pair.verdict !== "alike"
-          ? downtimeCellOrUnderOneSecond(pair, cell, isScript || hasSloBelowDowntimeFloor(service))
-          : cell;
+        if (cell === undefined || pair === undefined || pair.verdict === "alike") return cell;
+        if (!isScript) return downtimeCellOrUnderOneSecond(pair, cell, hasSloBelowDowntimeFloor(service));
+        const sides = [runs[0].services.find(({ name }) => name === service.name), service];
+        const own = metric === "degraded_per_year" ? metric : "downtime_per_year";
+        if (!sides.every((side) => isAgreed(side?.metrics[own]))) return cell;
+        const amount = formatDuration(Math.abs(factor * pair.estimate));
+        return { ...cell, estimate: (pair.estimate < 0 ? "−" : "+") + amount, interval: "" };
       },
     ],
     [
@@ -67,19 +78,19 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
     names.filter((name) => !isTotal(name)),
     [
       [
-        numericColumn(`downtime${perYear}`, INFRASTRUCTURE),
-        ({ service }) => shortTime(service, infrastructureDowntime(service), factor(service)),
+        numericColumn(`downtime${period}`, INFRASTRUCTURE),
+        ({ service }) => shortTime(service, infrastructureDowntime(service), factor),
       ],
       ...change("infrastructure_downtime_per_year", INFRASTRUCTURE),
       [
-        numericColumn(`total downtime${perYear}`),
-        ({ service }) => shortTime(service, service.metrics.downtime_per_year, factor(service)),
+        numericColumn(`total downtime${period}`),
+        ({ service }) => shortTime(service, service.metrics.downtime_per_year, factor),
       ],
     ],
   );
   const total = tableWithVerdicts(compared, "Each service in each variant", names.filter(isTotal), [
     [
-      numericColumn(isScript ? "downtime" : withConfidenceLevel("downtime per year", run)),
+      numericColumn(withConfidenceLevel(`downtime${period}`, run)),
       ({ service }) => (isScript ? scriptDowntimeCell(service) : downtimeCell(service)),
     ],
     ...change("downtime_per_year"),
@@ -90,8 +101,9 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
     names.filter((name) => isDegradedInAnyRun(runs, name)),
     [
       [
-        numericColumn(isScript ? "degraded time" : withConfidenceLevel("degraded time per year", run)),
-        ({ service }) => comparedDegradedCell(service, isScript),
+        numericColumn(withConfidenceLevel(`degraded time${period}`, run)),
+        ({ service }) =>
+          (isScript ? scriptDegradedCell(service) : yearlyDegradedCell(service)) ?? "none seen",
       ],
       ...change("degraded_per_year"),
     ],
@@ -148,6 +160,10 @@ function serviceTable(
     ({ variant }) => variant,
   ];
   return groupedTable(caption, groups, [first, ...columns]);
+}
+
+function yearlyDegradedCell({ metrics: { degraded_per_year: degraded } }: ServiceResult): Cell | undefined {
+  return degraded && formatRoughInterval(degraded, DURATION_UNIT_SCALE);
 }
 
 /** Returns the downtime that infrastructure causes, in seconds per year. */

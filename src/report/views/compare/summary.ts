@@ -7,6 +7,7 @@ import { formatCountWithNoun } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, quietLine, type TextLine, text, warningToneLine } from "../../document/document.ts";
 import { omittedCausesLine } from "../omissions.ts";
+import { areDrills } from "../period.ts";
 import { isAlwaysShown } from "../service-importance.ts";
 import {
   intervalUncertaintyKindsNote,
@@ -43,14 +44,14 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
   const names = servicesThatFitTable(runs, rows);
   const shown = runs.flatMap(({ services }) => services.filter(({ name }) => names.includes(name)));
   return [
-    serviceTables(compared, names, areAllScripted(runs)),
+    serviceTables(compared, names),
     comparedErrorBudgetTable(compared, names),
     recoverySloTable(compared, names),
-    rebalancingBlocks(compared, areAllScripted(runs)),
+    rebalancingBlocks(compared),
     costTable(runs, differences),
     text(
       omittedCausesLine(runs, names[0]),
-      !areAllScripted(runs) && assumptionsLine(compared),
+      !areDrills(runs) && assumptionsLine(compared),
       unsharedCostLine(runs, differences),
       ...breakEvenLines(runs, differences, names[0]),
       ...missedSloLines(runs, names),
@@ -58,7 +59,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
       omittedServicesLine(serviceNamesByImportance(runs).length - names.length, elsewhere),
       metricsOnlyFlagNote(runs[0]),
       infrastructureDowntimeNote(differences, names),
-      areAllScripted(runs) ? SCRIPTED_FAULTS_NOTE : intervalUncertaintyKindsNote(runs, shown),
+      areDrills(runs) ? SCRIPTED_FAULTS_NOTE : intervalUncertaintyKindsNote(runs, shown),
       differences.some(({ verdict, service }) => verdict === "negligible" && names.includes(service)) &&
         quietLine("A change below 1 % of the error budget, or below 1 s a year, counts as a tie."),
       differences.length > 0 &&
@@ -124,10 +125,6 @@ function missedSloLines(runs: readonly Result[], names: readonly string[]): Text
       text: `In ${run.scenario.name}: ${line.text}`,
     }));
   });
-}
-
-export function areAllScripted(runs: readonly Result[]): boolean {
-  return runs.every(({ run }) => run.happened !== undefined);
 }
 
 /** Returns the names of the services that fit in `rows` rows, the first, and those always shown. */

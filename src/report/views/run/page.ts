@@ -3,6 +3,7 @@
 import type { Blocks } from "../../document/document.ts";
 import type { RunReportData, RunReportWithCommands } from "../../read/run-data.ts";
 import { withExactCellsIfRequested } from "../floor.ts";
+import { isDrill } from "../period.ts";
 import { quorumsOfRunsSection } from "../quorums.ts";
 import { rolloutsSection } from "../rollouts.ts";
 import { isSinglePointWarning, warningCountOf, warningsSection, withFilteredWarnings } from "../warnings.ts";
@@ -40,7 +41,7 @@ export function runSections(
   baseline?: RunReportData,
 ): Blocks {
   const { result, shown, inputs } = run;
-  const hasRates = result.run.happened === undefined;
+  const hasRates = !isDrill(result);
   const isHard = inputs.rules.map(({ must }) => must);
   const others = withFilteredWarnings(result, (warning) => !isSinglePointWarning(warning));
   const sections = [

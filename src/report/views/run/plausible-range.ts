@@ -2,6 +2,7 @@
  * Reports how much of a run's downtime depends on assumed values, the resulting plausible range, and which
  * value to measure first.
  */
+
 import type { SloWithVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { isSloCloseCall, isSloWithinPlausibleRange } from "../../../metrics/estimates/verdict-doubts.ts";
@@ -22,6 +23,7 @@ import {
   text,
 } from "../../document/document.ts";
 import { flooredDowntimeRange, hasSloBelowDowntimeFloor } from "../floor.ts";
+import { isDrill } from "../period.ts";
 import { servicesInDisplayOrder } from "../services.ts";
 import { highestErrorBudgetUseCell } from "../verdict.ts";
 import { assumedValueText } from "./assumed-value-text.ts";
@@ -181,7 +183,7 @@ function notablyDependentServices(result: Result): ServiceResult[] {
 }
 
 function dependentServices(result: Result): ServiceResult[] {
-  if (result.run.happened !== undefined) return [];
+  if (isDrill(result)) return [];
   return servicesInDisplayOrder(result).filter(
     (service) =>
       service.metrics.downtime_assumed_share !== undefined &&

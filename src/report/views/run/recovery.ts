@@ -2,6 +2,7 @@
  * Describes the recovery time and the data loss of the services that have simulated data loss, an RTO or an
  * RPO.
  */
+
 import type { MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 import { DATA_LOSS_METRICS } from "../../../metrics/definitions/service/data-loss.ts";
 import {
@@ -37,6 +38,7 @@ import {
 } from "../../document/document.ts";
 import type { ServiceWithChartData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
+import { isDrill } from "../period.ts";
 import {
   briefDowntimeCell,
   degradedCell,
@@ -146,10 +148,10 @@ export function recoverySection(
     text(
       "The recovery time is the duration of an outage. A data loss is the period of writes that a failover, restart or restore discards.",
     ),
-    shown.length > 0 && result.run.happened === undefined && recoveryTable(result, services),
+    shown.length > 0 && !isDrill(result) && recoveryTable(result, services),
     recoveryAndDataLossCharts(`${prefix}recovery`, curves),
     curves.length > 0 &&
-      result.run.happened === undefined &&
+      !isDrill(result) &&
       table(
         "Data loss",
         services.filter(({ metrics }) => metrics.chance_of_data_loss),

@@ -28,6 +28,7 @@ import { caveatLines } from "../caveats.ts";
 import { flooredAvailability, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { importGapsLine, inferredCallsWarningLine } from "../import-gaps.ts";
 import { omittedCausesLine } from "../omissions.ts";
+import { isDrill } from "../period.ts";
 import {
   degradedCell,
   downtimeQuantileCell,
@@ -100,7 +101,7 @@ export function runSummary(
   const services = servicesInDisplayOrder(result, limits.services);
   const omitted = omittedServicesLine(result.services.length - services.length, "listed by --full");
   const notes = [...warnings, limits.services < Infinity && omitted, metricsOnlyFlagNote(result)];
-  if (result.run.happened !== undefined) {
+  if (isDrill(result)) {
     const verdicts = [
       ...scriptVerdicts(services),
       hiddenSloLine(result, services),

@@ -15,10 +15,11 @@ import { YEAR } from "../../../text/units.ts";
 import type { Tone } from "../../document/document.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { yearlyDowntimeCell } from "../floor.ts";
+import { periodOf, perPeriod } from "../period.ts";
+import { costText } from "./amounts.ts";
 import { lateDesignsOf, lateDesignsSentence } from "./late-designs.ts";
 import { priceConditionsOf } from "./missing-prices.ts";
 import { designName } from "./names.ts";
-import { costText, periodOf, perPeriod } from "./period.ts";
 import {
   decidingServiceIndex,
   designNumbered,

@@ -49,13 +49,13 @@ export function briefDesignTable(
 ): Blocks {
   const { shown, note } = shortened(data, answer, service, rows);
   const { recommendation, parameters, drill } = data.run;
-  const isPriced = recommendation?.criterion === "total_cost";
+  const isPriced = recommendation !== undefined && data.designs.some(({ totalCost }) => totalCost);
   const hasCosts = isPriced || costsDiffer(data.designs);
   const hasCauseColumn =
     !hasCosts && recommendation !== undefined && parameters.length <= PARAMETERS_BESIDE_CAUSES_MAX;
   const causeOf = (design: DesignResult): string => mainCauseText(data, design, service);
   const { groups, omitted } = rowsByCondition(data, shown);
-  const downtime = withConfidenceLevel(drill ? "downtime/drill" : "downtime/year", data.run);
+  const downtime = withConfidenceLevel(`downtime/${drill ? "drill" : "year"}`, data.run);
   const bound = !drill && shown.length > 1 && commonBoundOf(data, shown, service);
   const columns: TableColumn<DesignResult>[] = [
     ...designColumns(data, [...omitted, ...constantParameters(data)]),
@@ -69,7 +69,10 @@ export function briefDesignTable(
     [numericColumn(downtime), ({ services }) => !isPriced && !bound && downtimeCell(data, services[service])],
     [
       {
-        ...numericColumn("down/yr", data.run.services.length > 1 ? data.run.services[service] : undefined),
+        ...numericColumn(
+          drill ? "down/drill" : "down/yr",
+          data.run.services.length > 1 ? data.run.services[service] : undefined,
+        ),
         isOptional: shown.length > WRAPPED_ROWS_MAX,
       },
       (design) => isPriced && downtimeRangeText({ ...data, designs: [design] }, service),

@@ -10,10 +10,10 @@ import { drawStackedBars } from "../../charts/index.ts";
 import { durationTicks, formatDurationTick } from "../../charts/ticks.ts";
 import { type Figure, figure, numericColumn, type TableColumn, table } from "../../document/document.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
+import { perPeriod } from "../period.ts";
 import { commonUnit } from "./costs.ts";
 import { downtimeCell } from "./designs.ts";
 import { designLabel } from "./names.ts";
-import { perPeriod } from "./period.ts";
 
 const CAUSES_MAX = 5;
 

@@ -14,6 +14,7 @@ import {
 import { drawIntervalChart, type IntervalRow } from "../../charts/index.ts";
 import { type Figure, figure } from "../../document/document.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
+import { perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { CHART_TONE_BY_VERDICT } from "../verdict.ts";
 import type { SweepAnswer } from "./answer.ts";
@@ -28,7 +29,6 @@ import {
 } from "./designs.ts";
 import { mostInfluentialParameterIndex } from "./finding.ts";
 import { designLabel, parameterNames } from "./names.ts";
-import { perPeriod } from "./period.ts";
 import {
   conditionIndexes,
   decidingServiceIndex,

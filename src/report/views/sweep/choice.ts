@@ -35,6 +35,7 @@ import {
   MISSING_PRICE_SENTENCE,
 } from "../study/decision.ts";
 import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
+import { costText, totalCostCell } from "./amounts.ts";
 import { lateDesignsOf } from "./late-designs.ts";
 import { isRankedByCost, priceConditionsOf } from "./missing-prices.ts";
 import {
@@ -46,7 +47,6 @@ import {
   tableLabelOf,
   valuesText,
 } from "./names.ts";
-import { costText, totalCostCell } from "./period.ts";
 import {
   conditionIndexes,
   decidingServiceIndex,

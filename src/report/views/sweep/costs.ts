@@ -35,11 +35,12 @@ import {
   withNote,
 } from "../../document/document.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
+import { perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
+import { costDecimalsOf, totalCostCell } from "./amounts.ts";
 import { changeText, fitsOneSentence } from "./choice.ts";
 import { designColumns, designSloVerdictCell, downtimeCell, overallVerdictCell } from "./designs.ts";
 import { choiceName, conditionsText, designLabel, parameterNames } from "./names.ts";
-import { costDecimalsOf, totalCostCell } from "./period.ts";
 import { conditionIndexes, designNumbered, rankOf, recommendedDesigns } from "./ranking.ts";
 import { serviceIndexesByImportance } from "./service-order.ts";
 
@@ -73,7 +74,10 @@ export function totalCostColumns(data: SweepReportData): TableColumn<DesignResul
     ],
     [
       numericColumn(withConfidenceLevel("total", data.run), title),
-      ({ totalCost }) => totalCost && totalCostCell(totalCost, scale),
+      ({ totalCost, services }) => {
+        const cell = totalCost && totalCostCell(totalCost, scale);
+        return cell && services.every(({ isAgreed }) => isAgreed) ? cell.estimate : cell;
+      },
     ],
   ];
 }
@@ -129,7 +133,7 @@ export function outageCostByServiceTable(data: SweepReportData, limit: number): 
     [
       ["service", ({ name }) => name],
       ["SLO", (service) => designSloVerdictCell(data, design, service)],
-      [numericColumn("downtime/year"), (service) => downtimeCell(data, service)],
+      [numericColumn(`downtime ${perPeriod(data)}`), (service) => downtimeCell(data, service)],
       [
         numericColumn("outage cost", title),
         ({ outageCost }) =>

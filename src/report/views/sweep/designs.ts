@@ -30,11 +30,12 @@ import {
 } from "../../document/document.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
 import { availabilityAgainstSlos, flooredAvailability, yearlyDowntimeCell } from "../floor.ts";
+import { drillTimeCell, isDrill, periodOf, perPeriod } from "../period.ts";
 import { durationWithoutInterval } from "../run/recovery.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { SLO_VERDICT_CELLS } from "../verdict.ts";
+import { isNotablyDegraded } from "./amounts.ts";
 import { parameterNames, tableLabelOf } from "./names.ts";
-import { isNotablyDegraded, periodOf, perPeriod } from "./period.ts";
 import {
   designNumbered,
   designQualifierOf,
@@ -274,7 +275,7 @@ function recoveryTable(
       [numericColumn("p95 recovery time"), ({ recoveryTime }) => durationWithoutInterval(recoveryTime)],
       [
         numericColumn(
-          withConfidenceLevel(data.run.drill ? "chance" : "chance in a year", data.run),
+          withConfidenceLevel(isDrill(data) ? "chance" : "chance in a year", data.run),
           "data loss",
         ),
         ({ lossChance }) => lossChance && formatRareChance(lossChance),
@@ -307,6 +308,7 @@ export function designSelectionStatusCell(
 }
 
 export function downtimeCell(data: SweepReportData, service: DesignServiceResult): Cell {
+  if (isDrill(data)) return drillTimeCell(service.downtime, service.isAgreed ?? false);
   return yearlyDowntimeCell(service.downtime, needsDigitsBelowDowntimeFloor(data, service));
 }
 

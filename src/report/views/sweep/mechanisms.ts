@@ -7,6 +7,7 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { UNITLESS_SCALE } from "../../../text/format/rough.ts";
 import { type Blocks, numericColumn, section, type TableColumn, table } from "../../document/document.ts";
 import type { SweepReportData } from "../../read/sweep.ts";
+import { isDrill } from "../period.ts";
 import { boundedCell, quorumsSection } from "../quorums.ts";
 import { rolloutsSection } from "../rollouts.ts";
 import { withConfidenceLevel } from "../services.ts";
@@ -15,7 +16,7 @@ import { designLabel } from "./names.ts";
 const ACTIVITIES = { restarts_per_year: "restarts", migrations_per_year: "live migrations" };
 
 export function mechanismSections(data: SweepReportData): Blocks {
-  if (data.run.drill) return [];
+  if (isDrill(data)) return [];
   const byVariant = new Map(groupByKey(data.metrics ?? [], ({ variant }) => variant));
   const designs = data.designs
     .map((design) => ({

@@ -12,12 +12,12 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
+import { perPeriod } from "../period.ts";
 import { missedByGuessSentences } from "../study/decision.ts";
 import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
 import { alternativesText, choiceParagraph } from "./choice.ts";
 import { downtimeRangeText } from "./finding.ts";
 import { designName, parameterNames, scenarioPhrase } from "./names.ts";
-import { perPeriod } from "./period.ts";
 import { conditionIndexes, decidingServiceIndex, designQualifierOf, recommendedDesigns } from "./ranking.ts";
 
 const NAMES_MAX = 3;

@@ -12,10 +12,11 @@ import { quietLine, type TextLine } from "../../document/document.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { briefYearlyDowntime } from "../floor.ts";
 import { omittedCausesByDesignLine } from "../omissions.ts";
+import { isDrill, perPeriod } from "../period.ts";
 import { SCRIPTED_FAULTS_NOTE } from "../services.ts";
+import { isNotablyDegraded } from "./amounts.ts";
 import { downtimeRangeText } from "./finding.ts";
 import { designsByParameterPhrase, parameterNames } from "./names.ts";
-import { isNotablyDegraded, perPeriod } from "./period.ts";
 import { equalServiceGroups, pooledCopiesOf } from "./ranking.ts";
 import { hasNonLongRunSlo } from "./slos.ts";
 
@@ -50,7 +51,7 @@ export function missedSloAndDegradedRemarks(data: SweepReportData, service: numb
         : [],
     ),
   );
-  const [traded] = data.run.drill ? [] : (data.run.trade_offs ?? []);
+  const [traded] = data.run.trade_offs ?? [];
   const isInTable =
     traded?.designs.length === data.designs.length &&
     traded.figures.some(({ metric, subject }) => metric === "degraded_per_year" && copies.includes(subject));
@@ -150,7 +151,7 @@ export function choiceCaveats(data: SweepReportData): (string | false)[] {
     services.some((service) => service.meanLoss !== undefined || isNotablyDegraded(service)),
   );
   return [
-    run.drill === true && SCRIPTED_FAULTS_NOTE,
+    isDrill(data) && SCRIPTED_FAULTS_NOTE,
     worst !== undefined &&
       `The verdicts hold on average: in design ${worst.number}, ${worst.name} exceeds its error budget in about ${formatWholePercent(worst.chance)} of ${run.drill ? "drills" : "years"}.`,
     isPriced && hasUnpricedHarm && "The costs leave out degraded time and data loss, which --full shows.",

@@ -27,10 +27,10 @@ import {
   text,
 } from "../../document/document.ts";
 import type { SweepReportData } from "../../read/sweep.ts";
+import { perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { moreServicesLine, type SweepViewLimits } from "./designs.ts";
 import { parameterNames } from "./names.ts";
-import { perPeriod } from "./period.ts";
 
 /** How the parameters are ranked for one kind of sweep. */
 interface RankingMethod {

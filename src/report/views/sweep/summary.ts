@@ -13,6 +13,7 @@ import {
 } from "../../document/document.ts";
 import type { SweepReportData } from "../../read/sweep.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
+import { isDrill } from "../period.ts";
 import { reuseLines } from "../reuse.ts";
 import { type SweepAnswer, sweepAnswerOf } from "./answer.ts";
 import { briefDesignTable } from "./brief-table.ts";
@@ -101,7 +102,7 @@ function oneScreen(data: SweepReportData, answer: SweepAnswer): Blocks {
 
 function everything(data: SweepReportData, answer: SweepAnswer): Blocks {
   const { replications, timing, services, diagnostics } = data.run;
-  const years = data.run.drill ? "" : ` (${formatExpectedCount(timing.simulated_years)} years)`;
+  const years = isDrill(data) ? "" : ` (${formatExpectedCount(timing.simulated_years)} years)`;
   const threads = `${timing.workers > 1 ? "up to " : ""}${formatCountWithNoun(timing.workers, "thread")}`;
   const { pressing, decisive, others, notes } = sortSweepWarnings(data);
   return [

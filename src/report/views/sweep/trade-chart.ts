@@ -1,10 +1,12 @@
 /** The chart of what decides between designs whose downtimes tie. */
+
 import { formatCount } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { DURATION_UNIT_SCALE, formatRoughValue } from "../../../text/format/rough.ts";
 import { drawDowntimeVersusCost } from "../../charts/index.ts";
 import { type Figure, figure, numericColumn, type TableColumn, table } from "../../document/document.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
+import { perPeriod } from "../period.ts";
 import { designLabel } from "./names.ts";
 import { figureText, type ShownFigure, shownFiguresOf } from "./trade-offs.ts";
 
@@ -12,16 +14,17 @@ const DESIGNS_MAX = 40;
 /** The figures that rise with the migrations, and so are no benefit of them. */
 const COSTS_OF_MOVES = ["migrations_per_year", "migration_interruption_per_year", "elections_per_year"];
 
-function axisTitleOf({ metric, subject, heading }: ShownFigure): string {
-  if (metric === "degraded_per_year") return `degraded time of ${subject} per year`;
-  if (metric === "migrations_per_year") return "live migrations per year";
-  return metric.endsWith("_per_year") ? `${heading} per year` : heading;
+function nounOf({ metric, subject, heading }: ShownFigure): string {
+  if (metric === "degraded_per_year") return `degraded time of ${subject}`;
+  return metric === "migrations_per_year" ? "live migrations" : heading;
 }
 
 /** Plots the first figure in which the tied designs differ, against their migrations if those differ too. */
 export function tradeFigure(data: SweepReportData): Figure | undefined {
-  const [tradeOff] = data.run.drill ? [] : (data.run.trade_offs ?? []);
+  const [tradeOff] = data.run.trade_offs ?? [];
   if (tradeOff === undefined || tradeOff.designs.length > DESIGNS_MAX) return undefined;
+  const axisTitleOf = (each: ShownFigure): string =>
+    each.metric.endsWith("_per_year") ? `${nounOf(each)} ${perPeriod(data)}` : nounOf(each);
   const figures = shownFiguresOf(data, tradeOff);
   const vertical = figures.find(({ metric }) => !COSTS_OF_MOVES.includes(metric)) ?? figures.at(0);
   if (vertical === undefined) return undefined;

@@ -1,4 +1,5 @@
 /** What the designs of a sweep gain and cost besides their downtime. */
+
 import type { TradeOff } from "../../../analysis/study/decision/decide.ts";
 import type { Figure } from "../../../analysis/study/decision/evidence.ts";
 import type { TradedFigure } from "../../../analysis/study/decision/respects.ts";
@@ -8,6 +9,7 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { formatRoughEstimate, type UnitScale } from "../../../text/format/rough.ts";
 import { type Blocks, numericColumn, type TableColumn, table, text } from "../../document/document.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
+import { inPeriod, perPeriod } from "../period.ts";
 import { tradeSentence } from "../study/decision.ts";
 import { TRADE_WORDINGS } from "../study/figures.ts";
 import { alternativesText } from "./choice.ts";
@@ -25,16 +27,15 @@ export interface ShownFigure extends TradedFigure {
 }
 
 /** Returns the figures of a trade-off that can be shown. Of several services, it takes the most harmed. */
-export function shownFiguresOf(
-  { metrics = [], designs }: SweepReportData,
-  { figures }: TradeOff,
-): ShownFigure[] {
+export function shownFiguresOf(data: SweepReportData, { figures }: TradeOff): ShownFigure[] {
+  const { metrics = [], designs } = data;
   const byVariant = new Map(groupByKey(metrics, ({ variant }) => variant));
   const find = (design: DesignResult, { metric, subject }: Figure): Estimate | undefined => {
     const name = metric === "update_interval" ? `${metric}/${subject}` : metric;
-    return byVariant
+    const row = byVariant
       .get(designVariantName(design))
-      ?.find((row) => row.metric === name && (!OF_SERVICES.includes(metric) || row.subject === subject));
+      ?.find((each) => each.metric === name && (!OF_SERVICES.includes(metric) || each.subject === subject));
+    return row && metric.endsWith("_per_year") ? inPeriod(data, row) : row;
   };
   const mostOf = (figure: Figure): number =>
     Math.max(...designs.map((each) => find(each, figure)?.estimate ?? 0));
@@ -59,7 +60,7 @@ export function figureText({ metric, scale, of }: ShownFigure, design: DesignRes
 /** Shows the figures that differ between tied designs, for `cases` cases and `rows` designs of each. */
 export function tradeOffBlocks(data: SweepReportData, cases: number, rows: number): Blocks {
   const decisions = data.run.recommendation?.cases ?? [];
-  return (data.run.drill ? [] : (data.run.trade_offs ?? [])).slice(0, cases).map((tradeOff) => {
+  return (data.run.trade_offs ?? []).slice(0, cases).map((tradeOff) => {
     const figures = shownFiguresOf(data, tradeOff);
     const tied = data.designs.filter(({ number }) => tradeOff.designs.includes(number));
     const { best = null, trade = [] } =
@@ -72,7 +73,7 @@ export function tradeOffBlocks(data: SweepReportData, cases: number, rows: numbe
     return [
       figures.length > 0 &&
         table(
-          `What else differs, per year${conditions && `, with ${conditions}`}`,
+          `What else differs, ${perPeriod(data)}${conditions && `, with ${conditions}`}`,
           tied.filter(({ number }) => kept.includes(number)),
           [
             ...designColumns(data, [...conditionIndexes(data), ...constantParameters(data)]),

@@ -29,7 +29,7 @@ function resultOf(withRareOutages: boolean, sizes: readonly number[], confidence
     { name: "second", index: 1, objective: 0.999 },
     { name: "first", index: 0, objective: Number.NaN },
   ];
-  const record = new DesignAccumulator(services, MODEL);
+  const record = new DesignAccumulator({ watched: services, model: MODEL });
   let from = 0;
   for (const size of sizes) {
     const result = runReplicationTask(() => simulator, { seed: "1", from, to: from + size });

@@ -33,7 +33,10 @@ function resultsOf({ points }: DesignMatrix, replications: (point: number) => nu
         ? 5000
         : 1000 * (a?.quantity?.value ?? 4) + 100 * (b?.quantity?.value ?? 10);
     const simulator = new StubSimulator((replication) => [{ duration: downtime + replication, cause: 0 }]);
-    const record = new DesignAccumulator([{ name: "api", index: 0, objective: Number.NaN }], MODEL);
+    const record = new DesignAccumulator({
+      watched: [{ name: "api", index: 0, objective: Number.NaN }],
+      model: MODEL,
+    });
     const result = runReplicationTask(() => simulator, { seed: "1", from: 0, to: replications(point) });
     if (!result.ok) throw new Error(result.message);
     record.add(result.value.batches);

@@ -24,10 +24,10 @@ services: {web: {needs: host, objective: ${objective}}}
   );
   const simulation = new Simulation(model);
   return Array.from({ length: runs }, (_, seed) => {
-    const record = new DesignAccumulator(
-      reportedServicesOfDesign(summarizeDesign(model), ["web"]),
-      summarizeModel(model),
-    );
+    const record = new DesignAccumulator({
+      watched: reportedServicesOfDesign(summarizeDesign(model), ["web"]),
+      model: summarizeModel(model),
+    });
     const sampling = { runner: {} };
     const runSize = studyRunSize(sampling, model, FIRST, { decidesVerdicts: true });
     const evaluation = new Evaluation(sampling, record, `${seed}`, runSize);

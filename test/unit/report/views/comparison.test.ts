@@ -25,7 +25,7 @@ variants:
     const { lower = 0, upper = 0 } = change("infrastructure_downtime_per_year", "other") ?? {};
     expect(lower / HOUR).toBeLessThan(-8 * 0.98);
     expect(upper / HOUR).toBeGreaterThan(-8 * 0.98);
-    expect(title).toBe("Variant other has the lower infrastructure downtime");
+    expect(title).toBe("No design meets every SLO; other has the lowest downtime of shop");
     expect(conclusions[0].infrastructure).toMatchObject({ kind: "best", best: "other" });
     expect(change("downtime_per_year", "other")).toBeDefined();
     // The total is 2 % of a year, or about 7 days.
@@ -35,7 +35,7 @@ variants:
   it("do not include those that change a software fault", async () => {
     const { change, title } = await compared(inFolder(), site("services.shop.failures.bug.mttr: 4h"), 20);
     expect(change("infrastructure_downtime_per_year", "other")).toBeUndefined();
-    expect(title).toBe("Variant other has the lower downtime");
+    expect(title).toBe("Build other, because it alone meets every SLO");
   });
 
   ciTest("do not include those in which the same software faults last longer", async () => {
@@ -93,6 +93,6 @@ variants:
     // One outage of 5 h in 300 days is more downtime than five of 10 min, but breaches fewer windows.
     const scenario = site("clusters.site.hosts.host.failures.crash: {mtbf: 300d, repair: 5h}");
     const { title } = await compared(inFolder(), scenario, 60);
-    expect(title).toBe("The baseline, base, has the lower downtime; however, base misses an SLO");
+    expect(title).toBe("Build other, because it alone meets every SLO");
   });
 });

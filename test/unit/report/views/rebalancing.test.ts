@@ -87,7 +87,7 @@ describe("capacity that only avoids degraded time", () => {
       expect(text).toMatch(
         /larger costs 100 EUR more .* Service shop is degraded \d+ h .*longer in base than in larger/,
       );
-      expect(conclusions[0].sentences.at(-1)).toMatch(/degraded .* longer per year in base than in larger/);
+      expect(conclusions[0].sentences.at(-1)).toMatch(/degraded .* longer per drill in base than in larger/);
       expect(title).toMatch(/build base for a lower cost, or larger for less degraded time/);
     },
   );

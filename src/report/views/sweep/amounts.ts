@@ -1,4 +1,4 @@
-/** The periods and formats of the downtimes and costs of a sweep. A drill is never scaled to a year. */
+/** The formats of the costs and degraded times of a sweep. */
 
 import type { Estimate } from "../../../text/format/estimate.ts";
 import { formatMoney } from "../../../text/format/format.ts";
@@ -8,14 +8,6 @@ import { YEAR } from "../../../text/units.ts";
 import type { Cell } from "../../document/document.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
 import { DEGRADED_SHOWN_MIN } from "../services.ts";
-
-export function perPeriod({ run }: { readonly run: { readonly drill?: boolean } }): string {
-  return run.drill ? "per drill" : "per year";
-}
-
-export function periodOf({ run }: SweepReportData): number {
-  return run.drill ? run.horizon_s - run.warm_up_s : YEAR;
-}
 
 /** Formats the cost of a design without its downtime. */
 export function costText({ run, currency }: SweepReportData, { cost = 0 }: DesignResult): string {
