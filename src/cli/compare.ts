@@ -150,11 +150,11 @@ async function readVariants(
     );
   }
   checkUniqueScenarioNames(variants);
-  checkSameCurrencyAndCostPeriod(variants);
-  checkSharedServices(variants);
   const { periodMismatchOf } = await import("../analysis/study/periods.ts");
   const mismatch = periodMismatchOf(variants.map(({ model }) => model));
   if (mismatch !== undefined) throw new UsageError(mismatch);
+  checkSameCurrencyAndCostPeriod(variants);
+  checkSharedServices(variants);
   return variants.map((each) => withMetricsOnly(each, options.metricsOnly));
 }
 

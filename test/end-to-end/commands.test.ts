@@ -26,7 +26,7 @@ const CALLS: [line: string, output: RegExp, code?: number][] = [
   [`compare site.yaml five.yaml ${SMALL}`, /^ +five .* −\d/m],
   [
     `sweep site.yaml --set clusters.site.hosts.host.count=3,4 ${SMALL}`,
-    /\(host\.count=3\) meets every SLO, and one is undecided/,
+    /\(host\.count=3\) meets every SLO, and one design is undecided/,
   ],
   ["resume stored -n 30 -q", /30 replications/],
   ["replay stored -k 3", /^Replication 3 \(seed 1\): \d+ events/m],

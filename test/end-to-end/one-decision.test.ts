@@ -166,6 +166,15 @@ services: {app: {needs: all of host, downtime: 1 kEUR/h}}`;
   });
 });
 
+test.each(["compare", "sweep"])("%s lists equivalent designs in the user's order", async (command) => {
+  const site = "clusters: {c: {platform: plain, hosts: {h: {count: 2}}}}\nservices: {app: {needs: all of h}}";
+  const { text } = await outcomeOf(`${command} b.yaml a.yaml --method plain -n 30 --no-report`, {
+    a: site,
+    b: site,
+  });
+  expect(text).toContain("Build b or a, which are equivalent");
+});
+
 test("a sampled sweep recommends no design", async () => {
   const site = "clusters: {c: {platform: plain, hosts: {h: {count: 2}}}}\nservices: {app: {needs: 1 of h}}";
   const line =

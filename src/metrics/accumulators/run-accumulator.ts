@@ -77,7 +77,7 @@ import { ViolationCauseAccumulator } from "./violation-causes.ts";
  * The accumulated columns of the activity table, which records platform activity such as restarts and
  * migrations per replication.
  */
-export const ACTIVITY_COLUMNS = [
+const ACTIVITY_COLUMNS = [
   "incidents",
   ...ACTIVITY_COUNTERS,
   "stranded_instance_s",

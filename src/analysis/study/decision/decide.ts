@@ -5,10 +5,10 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { numbersOf, type RankedDesign } from "./design.ts";
 import { downtimeFigureOf, type Evidence } from "./evidence.ts";
 import { hasGuesses, isMissedByGuesses, mainGuessOf, withoutGuesses } from "./guesses.ts";
-import { type RankingRule, rank, tiedForLowest } from "./ranking.ts";
+import { type RankingRule, rank, scoreOf, tiedForLowest } from "./ranking.ts";
 import { adequacyOf, gentlestOf, rebalancingGroupsOf } from "./rebalancing.ts";
 import { Respects, type TradedFigure } from "./respects.ts";
-import { TRADED_METRICS } from "./thresholds.ts";
+import { EQUIVALENT_SHARE, TRADED_METRICS } from "./thresholds.ts";
 
 const DESIGNS = z.array(z.int()).readonly();
 
@@ -23,12 +23,14 @@ export const TRADE_OFF_SCHEMA = z.object({ designs: DESIGNS, figures: TRADED_FIG
 export const DECISION_SCHEMA = z.object({
   /** The design to build, or null if none qualifies, or if a guess would pick it. */
   best: z.int().nullable(),
-  /** The other designs to build, which are equivalent unless there is a `trade`. */
+  /** The other designs to build, which are equivalent unless `trade` or `is_open` is set. */
   tied: DESIGNS,
   /** The designs that would be better, but have an undecided SLO. */
   undecided: DESIGNS,
   /** The figures that the choice between `best` and `tied` trades. */
   trade: TRADED_FIGURES.optional(),
+  /** Without a `trade`, set if their estimates differ materially, so that more replications may decide. */
+  is_open: z.literal(true).optional(),
   /** The designs that tie with these in the ranking, and lose in other respects. */
   dropped: DESIGNS.optional(),
   /** Why they lose: another rebalancing setting suffices, or they are higher in some figures. */
@@ -74,11 +76,23 @@ export function decide(designs: readonly RankedDesign[], rule: RankingRule, evid
     best,
     tied,
     ...(trade.length > 0 && { trade }),
+    ...(trade.length === 0 &&
+      (respects.lookUnlike(chosen) || scoresLookUnlike(chosen, rule)) && { is_open: true }),
     ...(dropped.length > 0 && {
       dropped: numbersOf(dropped),
       dropped_for: isGentlest ? "rebalancing" : advantages(),
     }),
   };
+}
+
+function scoresLookUnlike(designs: readonly RankedDesign[], rule: RankingRule): boolean {
+  const isByTotal = rule.criterion === "total_cost";
+  const scores = designs.map((design) =>
+    scoreOf(design, isByTotal ? rule : { ...rule, criterion: "downtime" }),
+  );
+  const [least, most] = [Math.min(...scores), Math.max(...scores)];
+  const negligible = isByTotal ? 0 : (designs[0].services[rule.service].negligible ?? 0);
+  return most - least > Math.max(negligible, EQUIVALENT_SHARE * most);
 }
 
 interface BrokenTie {

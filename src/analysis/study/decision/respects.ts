@@ -84,6 +84,11 @@ export class Respects {
     return sooner.length === 0 ? figures : [...figures, { ...MIGRATIONS, lowest }];
   }
 
+  /** Returns whether the estimates of `designs` differ materially in any figure. */
+  lookUnlike(designs: readonly RankedDesign[]): boolean {
+    return this.figures.some((figure) => this.#lowestIn(designs, figure).length < designs.length);
+  }
+
   #lowestIn(designs: readonly RankedDesign[], figure: Respect): RankedDesign[] {
     const lowest = this.#comparer.lowestOf(designs, figure);
     const isClose = (design: RankedDesign): boolean =>

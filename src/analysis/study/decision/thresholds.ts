@@ -19,6 +19,9 @@ interface Threshold {
 /** A difference in one of the `SIDE_EFFECTS` also has to exceed this share of the figure. */
 export const MATERIAL_SHARE = 0.05;
 
+/** Designs that tie are called equivalent only if their estimates are within this share of the highest. */
+export const EQUIVALENT_SHARE = 0.2;
+
 /** What a design gains and costs besides its downtime, in the unit of each metric. Lower is better. */
 export const SIDE_EFFECTS = {
   update_interval: { floor: 0 },

@@ -73,6 +73,8 @@ export function withReferenceFirst(
  * same horizon and warm-up, and either all or none of them must have only scripted faults.
  */
 export function checkScenariosComparable(models: readonly Model[]): void {
+  const mismatch = periodMismatchOf(models);
+  if (mismatch !== undefined) throw new UsageError(mismatch);
   const [first] = models;
   for (const [i, model] of models.entries()) {
     const twin = models
@@ -91,6 +93,4 @@ export function checkScenariosComparable(models: readonly Model[]): void {
         `${first.name} and ${model.name} have different warm-up periods; give them the same warmUp`,
       );
   }
-  const mismatch = periodMismatchOf(models);
-  if (mismatch !== undefined) throw new UsageError(mismatch);
 }

@@ -98,10 +98,7 @@ export function downtimeConclusionsByService(
 }
 
 /** Returns the `variants` that no other variant beats in `ranking`. */
-export function unbeatenVariants(
-  { best, beaten = [] }: VariantRanking,
-  variants: readonly string[],
-): string[] {
+function unbeatenVariants({ best, beaten = [] }: VariantRanking, variants: readonly string[]): string[] {
   return best === undefined ? variants.filter((variant) => !beaten.includes(variant)) : [best];
 }
 

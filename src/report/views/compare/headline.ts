@@ -4,7 +4,7 @@ import type { ComparisonRecommendation } from "../../../analysis/compare/choice.
 import { chosenDesignsOf, leadersOf, restsOnCosts } from "../../../analysis/study/decision/decide.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
-import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import { joined } from "../../../text/format/joined.ts";
 import { isUnkeptInterval } from "../../../warnings/warning.ts";
 import { isMissingPriceWarning } from "../missing-price.ts";
 import { periodOf } from "../period.ts";
@@ -19,7 +19,7 @@ import { servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
-const NAMES_MAX = 4;
+const NAMES_MAX = 6;
 
 /** Returns the first sentence of the answer as a title, and the sentences that follow it. */
 export function comparisonAnswer(compared: ComparedRuns): { title: string; sentences: string[] } {
@@ -47,9 +47,13 @@ export function comparisonAnswer(compared: ComparedRuns): { title: string; sente
   return { title: first.slice(0, -1), sentences: others };
 }
 
-function namesOf(runs: readonly Result[], designs: readonly number[], conjunction: string): string {
+function namesOf(runs: readonly Result[], designs: readonly number[], conjunction: "and" | "or"): string {
   const names = designs.toSorted((a, b) => a - b).map((design) => runs[design].run.scenario.name);
-  return formatAbridgedNameList(names, NAMES_MAX, ` ${conjunction} `);
+  const listed =
+    names.length > NAMES_MAX
+      ? [...names.slice(0, NAMES_MAX - 1), `${names.length - NAMES_MAX + 1} others`]
+      : names;
+  return joined(listed, conjunction);
 }
 
 function has({ run }: Result, verdict: string): boolean {

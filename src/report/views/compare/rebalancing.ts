@@ -47,7 +47,7 @@ export function rebalancingBlocks(compared: ComparedRuns): Blocks {
           hasEvictions(runs) && total(result.platform.rebalancing_evictions_per_year, result, UNITLESS_SCALE),
       ],
       [
-        numericColumn(`${hasGaps ? "interruption" : "stun time"}${period}`),
+        numericColumn(`${hasGaps ? "guest interruption" : "stun time"}${period}`),
         (result) =>
           total(result.platform[interruption], result, DURATION_UNIT_SCALE)?.estimate ??
           (hasStun && "none seen"),
@@ -103,6 +103,7 @@ export function rebalancingRecommendationText(
     .flatMap((other) =>
       servicesDegradedLonger(differences, variant, other, period).map((found) => ({ ...found, other })),
     )
+    .filter(({ excess }) => excess.lower > 0)
     .sort((a, b) => b.excess.estimate - a.excess.estimate);
   return [
     `Recommended rebalancing${scope}: ${variant}.`,

@@ -42,6 +42,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
   const { runs, differences } = compared;
   const { rows, elsewhere, warnings = [], closing = [] } = options;
   const names = servicesThatFitTable(runs, rows);
+  const isByGuess = compared.recommendation?.guess !== undefined;
   const shown = runs.flatMap(({ services }) => services.filter(({ name }) => names.includes(name)));
   return [
     serviceTables(compared, names),
@@ -51,9 +52,9 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
     costTable(runs, differences),
     text(
       omittedCausesLine(runs, names[0]),
-      !areDrills(runs) && assumptionsLine(compared),
+      !areDrills(runs) && !isByGuess && assumptionsLine(compared),
       unsharedCostLine(runs, differences),
-      ...breakEvenLines(runs, differences, names[0]),
+      ...(isByGuess ? [] : breakEvenLines(runs, differences, names[0])),
       ...missedSloLines(runs, names),
       ...warnings,
       omittedServicesLine(serviceNamesByImportance(runs).length - names.length, elsewhere),

@@ -157,7 +157,7 @@ function choiceRemarks({ designs }: Sizing): string[] {
   return [
     ...(choice.guess ? guessSentences(choice.guess, nameOf).slice(1) : []),
     ...(rivals.length > 0 && !choice.isBySurvival
-      ? [`A design of the same size has more downtime on ${nameOf(rivals)}.`]
+      ? [`The design on ${nameOf(rivals)} is no larger, but has more downtime.`]
       : []),
     ...missedByGuessSentences([choice], nameOf),
   ];

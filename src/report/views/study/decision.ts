@@ -41,7 +41,8 @@ export function decisionSentences(
   if (trade !== undefined) return [tradeSentence(trade, nameOf), `These designs tie for ${meritOf("meet")}.`];
   if (chosen.length > 1)
     return [
-      `${build}, which are equivalent: they tie for ${meritOf("meet")}.`,
+      `${build}, which ${decision.is_open ? "this sample cannot tell apart" : "are equivalent"}: they tie for ${meritOf("meet")}.`,
+      ...(decision.is_open ? ["Their estimates differ, so more --replications may decide."] : []),
       ...(reason === undefined ? [] : [`They have ${advantageText(reason)}.`]),
     ];
   if (reason !== undefined)
@@ -61,7 +62,7 @@ export function guessSentences(guess: NonNullable<Decision["guess"]>, nameOf: De
   );
   return [
     `Set \`${guess.setting}\` before you choose, because an assumed component decides the choice.`,
-    `With its failures, the best design is ${assumed}; without them, it is ${without}.`,
+    `With the outages that stop it, the best design is ${assumed}; without them, it is ${without}.`,
   ];
 }
 

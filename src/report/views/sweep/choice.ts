@@ -170,7 +170,7 @@ export function alternativesText(data: SweepReportData, designs: readonly number
 function singleChoice(data: SweepReportData, recommendation: SweepRecommendation): string[] {
   const [decision] = recommendation.cases;
   const [design] = recommendedDesigns(data);
-  const amount = design === undefined ? "" : amountText(data, recommendation, design);
+  const amount = design === undefined || decision.is_open ? "" : amountText(data, recommendation, design);
   const suffix = design && designQualifierOf(design) ? AT_ASSUMED_RATES_SUFFIX : "";
   const isAlone = data.designs.every((other) => other === design || designVerdictOf(other) === "missed");
   const hasNumbers = !data.run.parameters.every(isScenarioParameter);

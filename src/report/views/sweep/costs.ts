@@ -35,7 +35,7 @@ import {
   withNote,
 } from "../../document/document.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
-import { perPeriod } from "../period.ts";
+import { isDrill, perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { costDecimalsOf, totalCostCell } from "./amounts.ts";
 import { changeText, fitsOneSentence } from "./choice.ts";
@@ -96,7 +96,7 @@ export function rowsByCondition(
   if (data.run.selection !== undefined || 2 * groups.length > designs.length)
     return { groups: [{ title: "", rows: designs }], omitted: [] };
   return {
-    groups: groups.map(([title, rows]) => ({ title, rows: byTotalCost(rows) })),
+    groups: groups.map(([title, rows]) => ({ title, rows: isDrill(data) ? rows : byTotalCost(rows) })),
     omitted: conditionIndexes(data),
   };
 }

@@ -99,7 +99,8 @@ function meetingSentence(data: SweepReportData): string {
   const clauses = [
     `${met.length === 0 ? none : clauseAbout(data, met, "meets", "meet")} every SLO${regardlessText(data, met)}${met.some(designQualifierOf) ? AT_ASSUMED_RATES_SUFFIX : ""}`,
     lacking > 0 && `but ${formatCountWithNoun(lacking, "design")} cannot carry the load after a failure`,
-    open.length > 0 && `and ${open.length === 1 ? "one is" : `${formatCount(open.length)} are`} undecided`,
+    open.length > 0 &&
+      `and ${open.length === 1 ? "one design is" : `${formatCount(open.length)} are`} undecided`,
   ];
   return `${clauses.filter(Boolean).join(", ")}.`;
 }

@@ -76,9 +76,14 @@ describe("among designs that tie", () => {
     expect(chosen({ [key]: material }, { [key]: lowest })).toEqual([1]);
   });
 
-  test("a difference that is not significant drops no design", () => {
-    expect(firstSentence({ degraded: [500, 600] }, { degraded: 0 })).toBe(
-      "Build A or B, which are equivalent: they tie for the lowest downtime.",
+  test.each([
+    [{ degraded: [50, 600] }, "are equivalent"],
+    [{ degraded: [500, 600] }, "this sample cannot tell apart"],
+    [{ downtime: [740, 600] }, "are equivalent"],
+    [{ downtime: [760, 600] }, "this sample cannot tell apart"],
+  ])("the uncertain figure %j drops no design, and they %s", (figures, clause) => {
+    expect(firstSentence(figures, { degraded: 0 })).toBe(
+      `Build A or B, which ${clause}: they tie for the lowest downtime.`,
     );
   });
 
