@@ -4,7 +4,6 @@
  */
 
 import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
-import type { ConfidenceIntervalOptions } from "../../metrics/definitions/estimators.ts";
 import { accountMargins } from "../../metrics/definitions/service/account-margins.ts";
 import { DesignRankingTest } from "../../metrics/estimates/plausible-order.ts";
 import type { Model } from "../../model/model.ts";
@@ -15,23 +14,23 @@ import { NO_PARAMETER_UNCERTAINTY } from "../../statistics/uncertainty/parameter
 import { YEAR } from "../../text/units.ts";
 import { SOFTWARE_TOLERANCE } from "../study/decision/thresholds.ts";
 import {
-  COMPARED_DATA_LOSS_METRICS,
   COMPARED_PLATFORM_METRICS,
-  COMPARED_SERVICE_METRICS,
   type ComparedMetric,
   hasMaterialSoftwareDowntime,
   sloWindowBreachShares,
 } from "../study/differences/compared-metrics.ts";
-import { ALL_SERVICES, type Difference } from "../study/differences/difference.ts";
 import {
-  type ComparedQuantity,
-  differenceOfSamples,
-  replicationPairingOf,
-  serviceMetricSample,
-  totalCostSample,
-  type VariantSample,
-} from "../study/differences/paired-samples.ts";
-import { unsharedPricedServices, withoutPricesOf } from "../study/differences/shared-prices.ts";
+  costSamplesOf,
+  type DesignSample,
+  lossSamplesOf,
+  platformSamplesOf,
+  type SampledService,
+  serviceSamplesOf,
+} from "../study/differences/design-samples.ts";
+import type { Difference } from "../study/differences/difference.ts";
+import { differenceOfSamples, replicationPairingOf } from "../study/differences/paired-samples.ts";
+import { differenceRows, type Pairing, withoutUnseen } from "../study/differences/rows.ts";
+import { unsharedPricedServices } from "../study/differences/shared-prices.ts";
 import { unseenFailureBounds } from "../study/differences/unseen-differences.ts";
 import { type VariantModelDifferences, variantModelDifferences } from "./variant-changes.ts";
 
@@ -49,28 +48,34 @@ export function compareVariants(
   formerNames?: ReadonlyMap<string, string>,
 ): Difference[] {
   const namesOf = (service: string): ServiceNames => [service, formerNames?.get(service) ?? service];
-  const intervalOptions = { confidence, uncertainty };
+  const pairing: Pairing = {
+    against: "all",
+    differenceOf: (earlier, later, comparisons) =>
+      differenceOfSamples(earlier.quantity, earlier, later, { confidence, uncertainty }, comparisons),
+  };
   const changes = variantModelDifferences(models);
   const compared = formerNames
     ? (variants.at(-1)?.model.services ?? []).map(({ name }) => name)
     : [...new Set(variants.flatMap(({ model }) => model.services.map(({ name }) => name)))];
   const services = compared.map((service) =>
-    serviceDifferences(variants, namesOf(service), changes, intervalOptions),
+    serviceDifferences(variants, namesOf(service), changes, pairing),
   );
   const order = new DesignRankingTest(sampleErrorsWithSiteFactor);
   for (const pair of services.flatMap(({ downtime, infrastructure }) => [...downtime, ...infrastructure]))
     Object.assign(pair, { order_chance: orderChance(pair, namesOf(pair.service), variants, order) });
-  // Users' scripts may look up rows by position, so the kinds of rows that earlier releases wrote come first.
   return [
     ...services.flatMap(({ downtime, outages }) => [...downtime, ...outages]),
-    ...totalCostDifferences(variants, intervalOptions),
+    ...differenceRows(totalCostSamples(variants), pairing),
     ...services.flatMap(({ infrastructure, degraded, breaches }) => [
       ...infrastructure,
       ...degraded,
       ...breaches,
     ]),
-    ...rebalancingDifferences(variants, changes, intervalOptions),
-    ...compared.flatMap((service) => lossDifferences(variants, namesOf(service), intervalOptions)),
+    ...rebalancingDifferences(variants, changes, pairing),
+    ...differenceRows(
+      compared.flatMap((service) => lossSamples(variants, namesOf(service))),
+      pairing,
+    ),
   ];
 }
 
@@ -95,25 +100,20 @@ function orderChance(
   return order.chance(better, worse);
 }
 
-/** Compares the data loss of a service in the variants that simulate it, if any of them lost data. */
-function lossDifferences(
+/** Returns the samples of a service in the variants that simulate its data loss, if any of them lost data. */
+function lossSamples(variants: readonly RunAccumulator[], names: ServiceNames): DesignSample[] {
+  const found = variantsWith(variants, names);
+  if (!found.some(({ run, index }) => Number(run.services[index].losses?.largest) > 0)) return [];
+  return found.flatMap(({ run, ...service }) => lossSamplesOf(run, [service]));
+}
+
+function variantsWith(
   variants: readonly RunAccumulator[],
   names: ServiceNames,
-  intervalOptions: ConfidenceIntervalOptions,
-): Difference[] {
-  const [service] = names;
-  const found = variants.flatMap((run) => {
-    const losses = run.services[indexIn(run, names)]?.losses;
-    return losses === undefined ? [] : { run, losses };
-  });
-  if (!found.some(({ losses }) => losses.largest > 0)) return [];
-  return Object.entries(COMPARED_DATA_LOSS_METRICS).flatMap(([metric, { unit, values }]) =>
-    pairsOf(
-      { service, metric: metric as keyof typeof COMPARED_DATA_LOSS_METRICS, unit, over: 1 },
-      found.map(({ run, losses }) => ({ variant: run.model.name, values: values(losses, run) })),
-      intervalOptions,
-    ),
-  );
+): (SampledService & { run: RunAccumulator })[] {
+  return variants
+    .map((run) => ({ run, name: names[0], index: indexIn(run, names) }))
+    .filter(({ index }) => index >= 0);
 }
 
 /**
@@ -126,49 +126,40 @@ function serviceDifferences(
   variants: readonly RunAccumulator[],
   names: ServiceNames,
   changes: VariantModelDifferences,
-  intervalOptions: ConfidenceIntervalOptions,
+  pairing: Pairing,
 ): Record<"downtime" | "outages" | "infrastructure" | "degraded" | "breaches", Difference[]> {
   const [service] = names;
-  const found = variants
-    .map((run) => ({ run, index: indexIn(run, names) }))
-    .filter(({ index }) => index >= 0);
-  const samplesOf = (metric: ComparedMetric): VariantSample[] =>
-    found.map(({ run, index }) => serviceMetricSample(run, index, metric));
-  const pairs = (metric: ComparedMetric, samples = samplesOf(metric)): Difference[] =>
-    pairsOf(
-      { service, metric, unit: COMPARED_SERVICE_METRICS[metric].unit, over: YEAR },
-      samples,
-      intervalOptions,
-    );
-  const pairsIfSeen = (metric: ComparedMetric): Difference[] => {
-    const samples = samplesOf(metric);
-    return samples.some(({ values }) => values.some((value) => value > 0)) ? pairs(metric, samples) : [];
-  };
+  const found = variantsWith(variants, names);
+  const samplesOf = (metric: ComparedMetric): DesignSample[] =>
+    found.flatMap(({ run, ...own }) => serviceSamplesOf(run, [own], [metric]));
+  const pairsIfSeen = (metric: ComparedMetric): Difference[] =>
+    differenceRows(withoutUnseen(samplesOf(metric)), pairing);
   const totals = samplesOf("downtime_per_year");
-  const downtime = pairs("downtime_per_year", totals);
+  const downtime = differenceRows(totals, pairing);
   const isDiluted =
     found.some(({ run, index }) => hasMaterialSoftwareDowntime(run, index)) &&
     changes.hasSameSoftware(...names);
   const infrastructure = isDiluted ? pairsIfSeen("infrastructure_downtime_per_year") : [];
   const least = YEAR * Math.min(...totals.map(({ values }) => momentsOf(values).mean));
+  const quantity = { service, metric: "window_breach_chance", unit: "1", over: 1 } as const;
   const breaches = found.flatMap(({ run, index }) => {
     const windows = sloWindowBreachShares(run, index);
     const margins = accountMargins(run.services[index], "breaches");
     const unseen = unseenFailureBounds(run, index, ({ missed }) => missed);
-    return windows === undefined ? [] : { variant: run.model.name, ...windows, margins, unseen };
+    return windows === undefined
+      ? []
+      : { variant: run.model.name, ...windows, margins, unseen, quantity, uncertainty: run.uncertainty };
   });
   const hasSameSlo =
     breaches.length === found.length && new Set(breaches.map(({ words }) => words)).size === 1;
   return {
     downtime,
-    outages: pairs("outages_per_year"),
+    outages: differenceRows(samplesOf("outages_per_year"), pairing),
     infrastructure: infrastructure.every((pair, i) => explains(pair, downtime[i], least))
       ? infrastructure
       : [],
     degraded: pairsIfSeen("degraded_per_year"),
-    breaches: hasSameSlo
-      ? pairsOf({ service, metric: "window_breach_chance", unit: "1", over: 1 }, breaches, intervalOptions)
-      : [],
+    breaches: hasSameSlo ? differenceRows(breaches, pairing) : [],
   };
 }
 
@@ -191,29 +182,21 @@ function explains(infrastructure: Difference, total: Difference, downtime: numbe
 function rebalancingDifferences(
   variants: readonly RunAccumulator[],
   changes: VariantModelDifferences,
-  intervalOptions: ConfidenceIntervalOptions,
+  pairing: Pairing,
 ): Difference[] {
   if (!changes.changesRebalancing) return [];
   const hasQuorums = variants.some(({ quorums }) => quorums.records.length > 0);
-  const compared = Object.entries(COMPARED_PLATFORM_METRICS).filter(
-    ([metric]) => hasQuorums || metric !== "elections_per_year",
-  );
-  return compared.flatMap(([metric, { unit, values }]) =>
-    pairsOf(
-      { service: ALL_SERVICES, metric: metric as keyof typeof COMPARED_PLATFORM_METRICS, unit, over: 1 },
-      variants.map((run) => ({ variant: run.model.name, values: values(run) })),
-      intervalOptions,
-    ).filter(({ variant, than }) => metric !== "unmet_cpu_share" || changes.isSameSite(variant, than)),
+  const metrics = (
+    Object.keys(COMPARED_PLATFORM_METRICS) as (keyof typeof COMPARED_PLATFORM_METRICS)[]
+  ).filter((metric) => hasQuorums || metric !== "elections_per_year");
+  const samples = variants.flatMap((run) => platformSamplesOf(run, metrics));
+  return differenceRows(samples, pairing).filter(
+    ({ metric, variant, than }) => metric !== "unmet_cpu_share" || changes.isSameSite(variant, than),
   );
 }
 
-/** Compares the total cost, including downtime, of the variants that put a price on downtime. */
-function totalCostDifferences(
-  variants: readonly RunAccumulator[],
-  intervalOptions: ConfidenceIntervalOptions,
-): Difference[] {
-  const cost = variants.find(({ model }) => model.cost?.downtime.length)?.model.cost;
-  if (cost === undefined) return [];
+/** Returns the total costs, including downtime, of the variants that put a price on downtime. */
+function totalCostSamples(variants: readonly RunAccumulator[]): DesignSample[] {
   const unshared = unsharedPricedServices(
     variants.map(({ model }) =>
       model.services.map(({ name }, i) => ({
@@ -222,20 +205,7 @@ function totalCostDifferences(
       })),
     ),
   );
-  const priced = variants.flatMap((run) => totalCostSample(withoutPricesOf(run, unshared)) ?? []);
-  const { currency: unit, period: over } = cost;
-  return pairsOf({ service: ALL_SERVICES, metric: "cost_in_all", unit, over }, priced, intervalOptions);
-}
-
-function pairsOf(
-  quantity: ComparedQuantity,
-  samples: readonly VariantSample[],
-  options: ConfidenceIntervalOptions,
-): Difference[] {
-  const comparisons = (samples.length * (samples.length - 1)) / 2;
-  return samples.flatMap((later, i) =>
-    samples.slice(0, i).map((earlier) => differenceOfSamples(quantity, earlier, later, options, comparisons)),
-  );
+  return variants.flatMap((run) => costSamplesOf(run, unshared));
 }
 
 /**

@@ -124,7 +124,7 @@ interface LossComparand {
   readonly label: string;
   readonly unit: string;
   /** Returns one value per replication whose mean estimates the metric. */
-  readonly values: (losses: DataLossAccumulator, run: RunAccumulator) => Float64Array;
+  readonly values: (losses: DataLossAccumulator, run: ServiceRecords) => Float64Array;
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Keeps the replications of a design for paired differences, so that its accumulator can be released. */
+import type { ServiceRecords } from "../../../metrics/accumulators/run-accumulator.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
 import { PARAMETER_SAMPLE_HALF_COUNT } from "../../../statistics/uncertainty/parameter-samples.ts";
 import type { ParameterUncertaintyEstimator } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
@@ -6,6 +7,7 @@ import { YEAR } from "../../../text/units.ts";
 import type { ReportedService } from "../design-summary.ts";
 import {
   type AttributedRecords,
+  COMPARED_DATA_LOSS_METRICS,
   COMPARED_PLATFORM_METRICS,
   COMPARED_SERVICE_METRICS,
   type ComparedMetric,
@@ -27,6 +29,9 @@ export interface DesignSample extends VariantSample {
   readonly uncertainty: ParameterUncertaintyEstimator;
 }
 
+/** A service, by its name in the study and its index in one design. */
+export type SampledService = Pick<ReportedService, "name" | "index">;
+
 const SIDE_EFFECTS_OF_PLATFORM = [
   "unmet_cpu_share",
   "migrations_per_year",
@@ -36,7 +41,7 @@ const SIDE_EFFECTS_OF_PLATFORM = [
 
 export function serviceSamplesOf(
   run: AttributedRecords,
-  services: readonly ReportedService[],
+  services: readonly SampledService[],
   metrics: readonly ComparedMetric[],
 ): DesignSample[] {
   return services.flatMap(({ name, index }) =>
@@ -57,22 +62,41 @@ export function costSamplesOf(run: AttributedRecords, unshared: readonly string[
   return [{ ...total, uncertainty: run.uncertainty, quantity }];
 }
 
+type PlatformMetric = keyof typeof COMPARED_PLATFORM_METRICS;
+
+export function platformSamplesOf(run: PlatformRecords, metrics: readonly PlatformMetric[]): DesignSample[] {
+  return metrics.map((metric) => {
+    const { unit, values } = COMPARED_PLATFORM_METRICS[metric];
+    const quantity = { service: ALL_SERVICES, metric, unit, over: 1 };
+    return { variant: run.model.name, values: values(run), uncertainty: run.uncertainty, quantity };
+  });
+}
+
+/** Returns nothing for the services whose data loss is not simulated. */
+export function lossSamplesOf(run: ServiceRecords, services: readonly SampledService[]): DesignSample[] {
+  const metrics = Object.keys(COMPARED_DATA_LOSS_METRICS) as (keyof typeof COMPARED_DATA_LOSS_METRICS)[];
+  return services.flatMap(({ name, index }) => {
+    const { losses } = run.services[index];
+    if (losses === undefined) return [];
+    return metrics.map((metric) => {
+      const { unit, values } = COMPARED_DATA_LOSS_METRICS[metric];
+      const quantity = { service: name, metric, unit, over: 1 };
+      return { variant: run.model.name, values: values(losses, run), uncertainty: run.uncertainty, quantity };
+    });
+  });
+}
+
 /** Returns the replications of what a design gains and costs besides its downtime. */
 export function sideEffectSamplesOf(
   run: AttributedRecords & PlatformRecords,
-  services: readonly ReportedService[],
+  services: readonly SampledService[],
 ): DesignSample[] {
-  const { uncertainty, model } = run;
+  const withSoftware = run.model.softwareCauses?.length ? services : [];
   return [
     ...serviceSamplesOf(run, services, ["degraded_per_year"]),
-    ...SIDE_EFFECTS_OF_PLATFORM.map((metric) => {
-      const { unit, values } = COMPARED_PLATFORM_METRICS[metric];
-      const quantity = { service: ALL_SERVICES, metric, unit, over: 1 };
-      return { variant: model.name, values: values(run), uncertainty, quantity };
-    }),
-    ...serviceSamplesOf(run, model.softwareCauses?.length ? services : [], [
-      "infrastructure_downtime_per_year",
-    ]),
+    ...platformSamplesOf(run, SIDE_EFFECTS_OF_PLATFORM),
+    ...serviceSamplesOf(run, withSoftware, ["infrastructure_downtime_per_year"]),
+    ...lossSamplesOf(run, services),
   ];
 }
 

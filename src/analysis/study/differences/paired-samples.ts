@@ -171,7 +171,7 @@ export function verdictOfDifference(
  * The paired samples from which a difference was computed. Multiplying their values by `over` converts them
  * to the unit of the difference.
  */
-interface Pairing extends Pick<ConfidenceIntervalOptions, "uncertainty"> {
+interface PairedReplications extends Pick<ConfidenceIntervalOptions, "uncertainty"> {
   readonly samples: readonly [Float64Array, Float64Array];
   readonly over: number;
   readonly margins: AccountMargins;
@@ -179,9 +179,9 @@ interface Pairing extends Pick<ConfidenceIntervalOptions, "uncertainty"> {
   readonly unseen: AccountMargins;
 }
 
-const PAIRINGS = new WeakMap<Difference, Pairing>();
+const PAIRINGS = new WeakMap<Difference, PairedReplications>();
 
 /** Returns how the replications of a difference were paired. `row` must come from `compareVariants`. */
-export function replicationPairingOf(row: Difference): Pairing {
-  return PAIRINGS.get(row) as Pairing;
+export function replicationPairingOf(row: Difference): PairedReplications {
+  return PAIRINGS.get(row) as PairedReplications;
 }

@@ -2,19 +2,20 @@
 
 import type { RowOf } from "../../../tables/table.ts";
 import type { OBSERVATIONS_TABLE } from "../../../tables/tables.ts";
-import { groupByKey } from "../../../text/format/grouped.ts";
 import type { DesignSample } from "../../study/differences/design-samples.ts";
 import { differenceOfDesigns } from "../../study/differences/design-samples.ts";
 import type { Difference } from "../../study/differences/difference.ts";
+import { differenceRows, withoutUnseen } from "../../study/differences/rows.ts";
 import { designVariantName } from "../parameters/names.ts";
 import type { SimulatedDesign } from "../simulation/point-record.ts";
 
 /** Compares each design with the first that has the same service and metric. */
 export function sweepDifferences(points: readonly SimulatedDesign[], confidence: number): Difference[] {
-  const byQuantity = groupByKey(storedSamplesOf(points), keyOf);
-  return byQuantity.flatMap(([, [baseline, ...others]]) =>
-    others.map((other) => differenceOfDesigns(baseline, other, confidence, others.length)),
-  );
+  return differenceRows(storedSamplesOf(points), {
+    against: "first",
+    differenceOf: (earlier, later, comparisons) =>
+      differenceOfDesigns(earlier, later, confidence, comparisons),
+  });
 }
 
 export function* observationRows(
@@ -27,17 +28,11 @@ export function* observationRows(
   }
 }
 
-function keyOf({ quantity }: DesignSample): string {
-  return `${quantity.metric} ${quantity.service}`;
-}
-
 /** Returns the samples of all designs, without the side effects that no design has. */
 function storedSamplesOf(points: readonly SimulatedDesign[]): DesignSample[] {
-  const sideEffects = points.flatMap((point) => samplesOf(point, point.sideEffects));
-  const seen = new Set(sideEffects.filter(({ values }) => values.some((value) => value > 0)).map(keyOf));
   return [
     ...points.flatMap((point) => samplesOf(point, point.samples)),
-    ...sideEffects.filter((sample) => seen.has(keyOf(sample))),
+    ...withoutUnseen(points.flatMap((point) => samplesOf(point, point.sideEffects))),
   ];
 }
 

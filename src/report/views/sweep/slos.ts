@@ -24,7 +24,7 @@ import {
 import type { DesignResult, DesignSlo, SweepReportData } from "../../read/sweep.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { SLO_VERDICT_CELLS } from "../verdict.ts";
-import { parameterNames } from "./names.ts";
+import { parameterNames, tableLabelOf } from "./names.ts";
 
 const BUDGET_USED: Readonly<Record<DesignSlo["measure"], string>> = {
   downtime: "error budget used",
@@ -59,7 +59,7 @@ export function sloTables(data: SweepReportData, designs: readonly DesignResult[
       `SLO of ${data.run.services[service]}: ${words}`,
       ofSlo,
       [
-        ["design", ({ design }) => String(design.number)],
+        ["design", ({ design }) => `${design.number} ${tableLabelOf(data, design.number) ?? ""}`.trim()],
         ...parameterNames(data).map(
           (name, i): TableColumn<SloRow> => [
             { title: name, isOptional: true },
