@@ -8,6 +8,7 @@ const inFolder = useTemporaryFolder();
 
 /** Four hosts cost 24 kEUR a year, and 124 with their licenses. Seven cost 42, so the margin is 82. */
 const SITE = `only: infrastructure
+warmUp: 0s
 clusters:
   prod:
     platform: vsphere
