@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { compare, parseScenario, sweep } from "../../src/index.ts";
-import { cases, ciTest } from "../support/cases.ts";
+import { cases } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -31,7 +31,7 @@ services:
   other: {needs: ${pick(1, 2)} of host${slo}}`;
 }
 
-ciTest("compare and sweep choose alike, whatever the order of the designs", async () => {
+test("compare and sweep choose alike, whatever the order of the designs", async () => {
   const random = seedrandom("one decision");
   const options = { method: "plain", replications: 40, workers: 1 };
   const answers = new Set();
@@ -98,7 +98,7 @@ services: {api: {needs: 2 of cp, objective: ${terms}}}`;
     expect((await outcomeOf("resume out", {})).text).toMatch(sentence);
   });
 
-  ciTest("keeps advise from recommending what only it calls for", async () => {
+  test("keeps advise from recommending what only it calls for", async () => {
     const { text } = await outcomeOf("advise three.yaml -o out --no-report", { three: rooms(3) });
     expect(text).toMatch(/tried ! Set `clusters.prod.storage` first/);
     expect(JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8")).plan).toEqual([]);
@@ -117,7 +117,7 @@ services:
   api: {quorum: {etcd: cp}, objective: 99.99999%}
   database: {needs: db${database}}`;
 
-  ciTest.each(["", ", objective: 99.999999%"])(
+  test.each(["", ", objective: 99.999999%"])(
     "recommends the small change that meets a missed SLO%s",
     async (database) => {
       const { text } = await outcomeOf("advise tiny.yaml -o out --no-report", { tiny: site(database) });

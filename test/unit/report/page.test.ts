@@ -271,7 +271,7 @@ describe("on the report page", () => {
         .slice(0, count)
         .flatMap((variant, i) => names.slice(0, i).map((than) => difference(variant, than)));
     const shown = (count: number) => {
-      const runs = names.slice(0, count).map(() => ({ services: [] }));
+      const runs = names.slice(0, count).map(() => ({ run: {}, services: [] }));
       const document = rendered(differencesSection({ runs, differences: pairs(count) }));
       return [...document.querySelectorAll("tbody th[scope=row]")].map((head) => head.textContent);
     };

@@ -7,12 +7,12 @@ import type { RankedDesign } from "./design.ts";
 import { MATERIAL_SHARE, type TradedMetric, thresholdOf } from "./thresholds.ts";
 
 /** A metric of a change, of a service or of all services. */
-export interface Figure<Metric = TradedMetric | "cost_in_all"> {
+export interface DesignFigure<Metric = TradedMetric | "cost_in_all"> {
   readonly metric: Metric;
   readonly subject: string;
 }
 
-export type PairedDifference = Pick<Difference, "estimate" | "lower" | "upper" | "verdict">;
+export type FigureDifference = Pick<Difference, "estimate" | "lower" | "upper" | "verdict">;
 
 /** What a study knows about its designs beyond their own figures. */
 export interface Evidence {
@@ -22,31 +22,31 @@ export interface Evidence {
   readonly differenceOf: (
     earlier: number,
     later: number,
-    figure: Figure,
+    figure: DesignFigure,
     comparisons: number,
-  ) => PairedDifference | undefined;
+  ) => FigureDifference | undefined;
   /** Returns a text that is equal for designs that differ in nothing but rebalancing. */
   readonly siteOf?: (design: number) => string;
   /** The length of the drill in seconds, or a year. */
   readonly period?: number;
 }
 
-export const TOTAL_COST: Figure = { metric: "cost_in_all", subject: ALL_SERVICES };
+export const TOTAL_COST: DesignFigure = { metric: "cost_in_all", subject: ALL_SERVICES };
 
-export function keyOf({ metric, subject }: Figure<string>): string {
+export function keyOf({ metric, subject }: DesignFigure<string>): string {
   return `${metric} ${subject}`;
 }
 
-export function figureOf(key: string): Figure<TradedMetric> {
+export function figureOf(key: string): DesignFigure<TradedMetric> {
   const end = key.indexOf(" ");
   return { metric: key.slice(0, end) as TradedMetric, subject: key.slice(end + 1) };
 }
 
-export function downtimeFigureOf({ services }: RankedDesign, service: number): Figure<TradedMetric> {
+export function downtimeFigureOf({ services }: RankedDesign, service: number): DesignFigure<TradedMetric> {
   return { metric: "downtime_per_year", subject: services[service].name };
 }
 
-export function isDowntime({ metric }: Figure): boolean {
+export function isDowntime({ metric }: DesignFigure): boolean {
   return metric === "downtime_per_year" || metric === "infrastructure_downtime_per_year";
 }
 
@@ -66,7 +66,7 @@ export class DesignComparer {
   }
 
   /** A design without a change never updates, and one without an event has none. */
-  estimateOf(design: RankedDesign, figure: Figure): Estimate {
+  estimateOf(design: RankedDesign, figure: DesignFigure): Estimate {
     const { metric, subject } = figure;
     if (metric === "cost") return exactly(design.cost ?? 0);
     if (metric === "cost_in_all") return design.totalCost ?? exactly(Infinity);
@@ -77,7 +77,7 @@ export class DesignComparer {
     return found ?? exactly(metric === "update_interval" ? Number.MAX_VALUE : 0);
   }
 
-  amountOf(design: RankedDesign, figure: Figure): number {
+  amountOf(design: RankedDesign, figure: DesignFigure): number {
     return this.estimateOf(design, figure).estimate;
   }
 
@@ -87,12 +87,12 @@ export class DesignComparer {
   }
 
   /** Returns the first of `designs` with the lowest estimate. */
-  lowestOf<Design extends RankedDesign>(designs: readonly Design[], figure: Figure): Design {
+  lowestOf<Design extends RankedDesign>(designs: readonly Design[], figure: DesignFigure): Design {
     return designs.reduce((a, b) => (this.amountOf(b, figure) < this.amountOf(a, figure) ? b : a));
   }
 
   /** Returns `design` minus `than`, if their replications are paired. */
-  differenceOf(design: RankedDesign, than: RankedDesign, figure: Figure): PairedDifference | undefined {
+  differenceOf(design: RankedDesign, than: RankedDesign, figure: DesignFigure): FigureDifference | undefined {
     const paired = this.evidence.differenceOf(than.number, design.number, figure, this.#pairs);
     const shift = (than.removed?.get(keyOf(figure)) ?? 0) - (design.removed?.get(keyOf(figure)) ?? 0);
     if (paired === undefined || shift === 0) return paired;
@@ -102,7 +102,7 @@ export class DesignComparer {
   }
 
   /** Returns whether the sample shows that `design` is higher, by more than a negligible downtime. */
-  isHigher(design: RankedDesign, than: RankedDesign, figure: Figure): boolean {
+  isHigher(design: RankedDesign, than: RankedDesign, figure: DesignFigure): boolean {
     const paired = this.differenceOf(design, than, figure);
     if (paired !== undefined) return paired.verdict === "worse";
     return this.estimateOf(design, figure).lower > this.estimateOf(than, figure).upper;
@@ -112,7 +112,7 @@ export class DesignComparer {
    * Returns whether the estimate of `design` is materially higher. `worst` is the figure under the worst
    * setting of a rebalancer, if the designs differ in nothing else.
    */
-  looksWorse(design: RankedDesign, than: RankedDesign, figure: Figure, worst = 0): boolean {
+  looksWorse(design: RankedDesign, than: RankedDesign, figure: DesignFigure, worst = 0): boolean {
     const [own, other] = [this.amountOf(design, figure), this.amountOf(than, figure)];
     if (own <= other) return false;
     const threshold = thresholdOf(figure.metric);
@@ -122,11 +122,11 @@ export class DesignComparer {
   }
 
   /** Returns whether `design` is materially and significantly worse. */
-  isWorse(design: RankedDesign, than: RankedDesign, figure: Figure): boolean {
+  isWorse(design: RankedDesign, than: RankedDesign, figure: DesignFigure): boolean {
     return this.looksWorse(design, than, figure) && this.isHigher(design, than, figure);
   }
 
-  #floorOf(a: RankedDesign, b: RankedDesign, figure: Figure): number {
+  #floorOf(a: RankedDesign, b: RankedDesign, figure: DesignFigure): number {
     if (isDowntime(figure)) {
       const [first, second] = [a, b].map(({ services }) =>
         services.find(({ name }) => name === figure.subject),
@@ -145,14 +145,17 @@ export class DesignComparer {
   }
 
   /** The rates of a drill are stored per year, so this converts a limit per drill to that unit. */
-  #inPeriod(limit: number, { metric }: Figure): number {
+  #inPeriod(limit: number, { metric }: DesignFigure): number {
     return thresholdOf(metric)?.isRate ? (limit * YEAR) / (this.evidence.period ?? YEAR) : limit;
   }
 }
 
-export const MIGRATIONS: Figure<TradedMetric> = { metric: "migrations_per_year", subject: ALL_SERVICES };
+export const MIGRATIONS: DesignFigure<TradedMetric> = {
+  metric: "migrations_per_year",
+  subject: ALL_SERVICES,
+};
 
-export const MOVES: readonly Figure<TradedMetric>[] = [
+export const MOVES: readonly DesignFigure<TradedMetric>[] = [
   MIGRATIONS,
   { metric: "rebalancing_evictions_per_year", subject: ALL_SERVICES },
 ];

@@ -1,6 +1,12 @@
 /** The first step of a decision: ranks the designs that qualify, and finds those that tie with the first. */
 import { costsDiffer, decidingServiceOf, designVerdictOf, type RankedDesign } from "./design.ts";
-import { DesignComparer, downtimeFigureOf, type Evidence, type Figure, TOTAL_COST } from "./evidence.ts";
+import {
+  DesignComparer,
+  type DesignFigure,
+  downtimeFigureOf,
+  type Evidence,
+  TOTAL_COST,
+} from "./evidence.ts";
 
 export const CRITERIA = ["total_cost", "cost", "downtime"] as const;
 
@@ -69,7 +75,7 @@ export function rank(designs: readonly RankedDesign[], rule: RankingRule, eviden
 /** Returns the design with the lowest `figure`, and then those that are not significantly higher. */
 export function tiedForLowest(
   designs: readonly RankedDesign[],
-  figure: Figure,
+  figure: DesignFigure,
   evidence: Evidence,
 ): RankedDesign[] {
   const comparer = new DesignComparer(evidence, designs);

@@ -3,9 +3,9 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { designVerdictOf, type RankedDesign } from "./design.ts";
 import {
   DesignComparer,
+  type DesignFigure,
   downtimeFigureOf,
   type Evidence,
-  type Figure,
   figureOf,
   isDowntime,
   MOVES,
@@ -39,7 +39,7 @@ export function adequacyOf(group: readonly RankedDesign[], rule: RankingRule, ev
   const ofHarms = new DesignComparer(evidence, group);
   const ofDowntime = new DesignComparer(evidence, group, rule.services);
   const keys = [...new Set(group.flatMap(({ figures }) => [...(figures?.keys() ?? [])]))];
-  const harms: Figure[] = [
+  const harms: DesignFigure[] = [
     ...Array.from({ length: rule.services }, (_, service) => downtimeFigureOf(group[0], service)),
     ...HARMS.flatMap((harm) => keys.map(figureOf).filter(({ metric }) => metric === harm)),
   ];

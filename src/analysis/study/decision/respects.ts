@@ -3,9 +3,9 @@ import { ALL_SERVICES } from "../differences/difference.ts";
 import { numbersOf, type RankedDesign } from "./design.ts";
 import {
   DesignComparer,
+  type DesignFigure,
   downtimeFigureOf,
   type Evidence,
-  type Figure,
   figureOf,
   isDowntime,
   MIGRATIONS,
@@ -14,7 +14,7 @@ import type { RankingRule } from "./ranking.ts";
 import { SOFTWARE_TOLERANCE, TRADED_METRICS, type TradedMetric } from "./thresholds.ts";
 
 /** A figure in which tied designs differ. Lower is better. */
-export interface TradedFigure extends Figure<TradedMetric> {
+export interface TradedFigure extends DesignFigure<TradedMetric> {
   /** The designs that are about as low as the lowest, which comes first. */
   readonly lowest: readonly number[];
 }
@@ -22,7 +22,7 @@ export interface TradedFigure extends Figure<TradedMetric> {
 /** The most rivals against which a design is tested, which keeps a large sweep from testing all pairs. */
 const RIVALS_MAX = 20;
 
-type Respect = Figure<TradedMetric>;
+type Respect = DesignFigure<TradedMetric>;
 
 export class Respects {
   /** The figures in which the estimates of the designs differ materially. */

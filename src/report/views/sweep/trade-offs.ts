@@ -1,7 +1,7 @@
 /** What the designs of a sweep gain and cost besides their downtime. */
 
 import type { TradeOff } from "../../../analysis/study/decision/decide.ts";
-import type { Figure } from "../../../analysis/study/decision/evidence.ts";
+import type { DesignFigure } from "../../../analysis/study/decision/evidence.ts";
 import type { TradedFigure } from "../../../analysis/study/decision/respects.ts";
 import { designVariantName } from "../../../analysis/sweep/parameters/names.ts";
 import type { Estimate } from "../../../text/format/estimate.ts";
@@ -30,14 +30,14 @@ export interface ShownFigure extends TradedFigure {
 export function shownFiguresOf(data: SweepReportData, { figures }: TradeOff): ShownFigure[] {
   const { metrics = [], designs } = data;
   const byVariant = new Map(groupByKey(metrics, ({ variant }) => variant));
-  const find = (design: DesignResult, { metric, subject }: Figure): Estimate | undefined => {
+  const find = (design: DesignResult, { metric, subject }: DesignFigure): Estimate | undefined => {
     const name = metric === "update_interval" ? `${metric}/${subject}` : metric;
     const row = byVariant
       .get(designVariantName(design))
       ?.find((each) => each.metric === name && (!OF_SERVICES.includes(metric) || each.subject === subject));
     return row && metric.endsWith("_per_year") ? inPeriod(data, row) : row;
   };
-  const mostOf = (figure: Figure): number =>
+  const mostOf = (figure: DesignFigure): number =>
     Math.max(...designs.map((each) => find(each, figure)?.estimate ?? 0));
   const columns = groupByKey(metrics.length === 0 ? [] : figures, ({ metric, subject }) =>
     OF_SERVICES.includes(metric) ? metric : `${metric} ${subject}`,
