@@ -22,7 +22,7 @@ export function guessedDowntimeOf(run: AttributedRun, service: number): GuessedD
     .filter(({ stoppedBy, isNeededBy }) => downtimeOf(stoppedBy) > 0 && isNeededBy(service))
     .sort((a, b) => downtimeOf(b.stoppedBy) - downtimeOf(a.stoppedBy));
   const downtime = downtimeOf(uses.flatMap(({ stoppedBy }) => stoppedBy));
-  if (downtime < ANNUAL_DOWNTIME_FLOOR) return undefined;
+  if (uses.length === 0 || downtime < ANNUAL_DOWNTIME_FLOOR) return undefined;
   return { setting: uses[0].figures.setting, downtime_s_per_year: downtime };
 }
 

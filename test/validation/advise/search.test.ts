@@ -163,7 +163,7 @@ services: {shop: {needs: host, objective: 99.99%}}`;
       entryWith("enlarge", { "domains.battery.lasts": "5h" }),
     ];
     const advice = await adviceFor(pool, site, {}, { catalog });
-    expect(advice.plan).toEqual([]);
+    expect(advice.plan.map(({ id }) => id)).toEqual(["connect:site", "enlarge:site"]);
     expect(advice.to_meet_slos?.fewest?.changes.toSorted()).toEqual(["connect:site", "enlarge:site"]);
   });
 });
