@@ -1,4 +1,4 @@
-/** Decides which of several designs to build. Every command that recommends a design calls this. */
+/** Decides which of several designs to build. `compare`, `size` and a sweep without `--select` call this. */
 
 import { z } from "zod";
 import { groupByKey } from "../../../text/format/grouped.ts";
