@@ -1,4 +1,5 @@
 /** Checks that optimizations do not change results, by running scenarios with and without each fast path. */
+
 import { createHash } from "node:crypto";
 import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -24,6 +25,7 @@ import { withSettledPlacements } from "../../../src/engine/settling/settling.ts"
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
 import type { Model } from "../../../src/model/model.ts";
+import { withSettling } from "../../../src/model/start/start.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
 import { OUTAGES_TABLE, REPLICATIONS_TABLE } from "../../../src/tables/tables.ts";
@@ -158,6 +160,33 @@ test.each([
     expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
   },
 );
+
+test.each([
+  ["vsphere", 128],
+  ["vsphere", 64],
+  ["openstack", 32],
+  ["proxmox", 64],
+])("on %s with %i cores, resting while placements age changes no result", (platform, cores) => {
+  const scenario = `
+horizon: 60d
+clusters:
+  prod:
+    platform: ${platform}
+    management: none
+    hosts: {host: {count: 6, cpu: ${cores}, memory: 512GB, failures: {crash: {mtbf: 60d, repair: 1h..2d}}}}
+    instances: {vm: {count: 18, cpu: 6, memory: 16GB, demand: 20%..80%}}
+changes: {patches: {to: prod, every: 30d}}
+services: {work: {needs: 17 of vm}}
+`;
+  const model = withSettling(modelFor(scenario, {}), 365 * 86_400);
+  const quick = simulate(model, cases(3));
+  vi.spyOn(CpuDemandTracker.prototype, "restWhileAging").mockReturnValue(false);
+  const slow = simulate(model, cases(3));
+  expect(quick.activity.events[0]).toBeLessThan(slow.activity.events[0]);
+  expect(quick.migrations).toEqual(slow.migrations);
+  expect(quick.outages).toEqual(slow.outages);
+  expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
+});
 
 test.each([
   ["vsphere", "array"],

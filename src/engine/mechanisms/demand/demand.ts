@@ -4,7 +4,8 @@
  *
  * In most hours nothing but demand changes. A cluster therefore "rests" through hours in which no host will
  * be overloaded and its rebalancer would not act. Those hours need no events. Their demand is reported when
- * the cluster wakes, either by its timer or because something else in it has changed.
+ * the cluster wakes, either by its timer or because something else in it has changed. While placements age,
+ * no demand is recorded, so a cluster whose hosts cannot become busy rests for more than a day.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
@@ -16,6 +17,11 @@ import { DEMAND_STEP_SECONDS, DEMAND_STEPS_PER_DAY } from "./profiles.ts";
 
 /** The tolerance, in cores, for rounding errors in sums of CPU demand. */
 const ROUNDING = 1e-9;
+
+/** The values of `resting`. */
+const AWAKE = 0;
+const RESTS_TODAY = 1;
+const RESTS_WHILE_AGING = 2;
 
 export class CpuDemandTracker implements Mechanism {
   readonly hasUnfinishedWork = false;
@@ -43,10 +49,8 @@ export class CpuDemandTracker implements Mechanism {
   private readonly reportedDemanded: Float64Array;
   private readonly reportedUnmet: Float64Array;
 
-  /**
-   * 1 for each cluster that is resting, which means skipping hourly demand events that would have no effect.
-   */
-  private readonly isResting: Uint8Array;
+  /** For each cluster, for how long it skips the hourly demand events that would have no effect. */
+  private readonly resting: Uint8Array;
   /**
    * The total CPU demand in cores, by cluster and hour of the day. To run faster, the simulation skips a
    * cluster's hourly demand updates while no host is overloaded. The statistics still need the demand in
@@ -78,7 +82,7 @@ export class CpuDemandTracker implements Mechanism {
     this.unmet = arrays.float64(model.clusters.length);
     this.reportedDemanded = arrays.float64(model.clusters.length);
     this.reportedUnmet = arrays.float64(model.clusters.length);
-    this.isResting = arrays.uint8(model.clusters.length);
+    this.resting = arrays.uint8(model.clusters.length);
     this.demandedAt = arrays.float64(DEMAND_STEPS_PER_DAY * model.clusters.length);
     this.wasWoken = arrays.uint8(model.clusters.length);
     this.noLoads = new Float64Array(model.hosts.length);
@@ -152,6 +156,7 @@ export class CpuDemandTracker implements Mechanism {
     const { model, engine } = this.context;
     const { forecast } = this;
     if (this.unmet[cluster] > 0 || !engine.queue.isPending(this.timer + cluster)) return;
+    if (this.restWhileAging(cluster, perCore, limit)) return;
     const hosts = this.hosts[cluster];
     const { cores } = this;
     const { hourly } = forecast;
@@ -177,14 +182,32 @@ export class CpuDemandTracker implements Mechanism {
       this.demandedAt[DEMAND_STEPS_PER_DAY * cluster + step] = demanded;
     }
     if (step === first) return;
-    this.isResting[cluster] = 1;
+    this.resting[cluster] = RESTS_TODAY;
     engine.queue.schedule(this.timer + cluster, (next + step - first) * DEMAND_STEP_SECONDS);
+  }
+
+  /**
+   * Rests until the aging ends, if no host would be overloaded or above `limit` even with all its vCPUs busy.
+   * Returns whether it does.
+   */
+  private restWhileAging(cluster: number, perCore: Float64Array, limit: number): boolean {
+    const { engine, start, state } = this.context;
+    const end = Math.floor(-start.warmUp / DEMAND_STEP_SECONDS);
+    if (end - this.forecast.steps[cluster] <= DEMAND_STEPS_PER_DAY) return false;
+    const hosts = this.hosts[cluster];
+    for (let i = 0; i < hosts.length; i++) {
+      const most = state.allocatedCpu[hosts[i]];
+      if (most > this.cores[hosts[i]] || most * perCore[i] > limit) return false;
+    }
+    this.resting[cluster] = RESTS_WHILE_AGING;
+    engine.queue.schedule(this.timer + cluster, end * DEMAND_STEP_SECONDS);
+    return true;
   }
 
   /** Brings the demand of `cluster` up to date and resumes its hourly events, if it was skipping them. */
   wake(cluster: number): void {
     this.wasWoken[cluster] = 1;
-    if (this.isResting[cluster] === 0) return;
+    if (this.resting[cluster] === AWAKE) return;
     const { engine } = this.context;
     const { forecast } = this;
     const before = forecast.steps[cluster];
@@ -202,12 +225,24 @@ export class CpuDemandTracker implements Mechanism {
   private catchUp(cluster: number): void {
     const { engine } = this.context;
     const { forecast } = this;
-    this.isResting[cluster] = 0;
+    if (this.resting[cluster] === RESTS_WHILE_AGING) this.skipToCurrentHour(cluster);
+    this.resting[cluster] = AWAKE;
     while ((forecast.steps[cluster] + 1) * DEMAND_STEP_SECONDS < engine.queue.now) {
       forecast.step(cluster);
       this.demanded[cluster] = this.demandedAt[DEMAND_STEPS_PER_DAY * cluster + forecast.stepOf(cluster)];
       this.report(cluster, forecast.steps[cluster] * DEMAND_STEP_SECONDS);
     }
+  }
+
+  /** Advances `cluster` to the last hour that has begun, and reports only the demand of that hour. */
+  private skipToCurrentHour(cluster: number): void {
+    const { forecast } = this;
+    const hour = Math.ceil(this.context.engine.queue.now / DEMAND_STEP_SECONDS) - 1;
+    if (hour <= forecast.steps[cluster]) return;
+    forecast.skipTo(cluster, hour);
+    const step = forecast.stepOf(cluster);
+    this.demanded[cluster] = this.hosts[cluster].reduce((sum, host) => sum + forecast.ofHost(host, step), 0);
+    this.report(cluster, hour * DEMAND_STEP_SECONDS);
   }
 
   private step(cluster: number): void {
@@ -219,7 +254,7 @@ export class CpuDemandTracker implements Mechanism {
       path.branch !== NONE &&
       (path.isIdle(cluster) || ((path.isCalm || !isRebalanced(spec)) && !this.isAnyAtRisk(cluster)))
     ) {
-      this.isResting[cluster] = 0;
+      this.resting[cluster] = AWAKE;
       return;
     }
     this.catchUp(cluster);

@@ -96,6 +96,26 @@ export class DemandForecast {
   }
 
   /**
+   * Advances `cluster` to `hour`, and precomputes the rest of that day. An instance may be halfway through a
+   * move, so this reads `countedOn`, and not the lists of the hosts.
+   */
+  skipTo(cluster: number, hour: number): void {
+    const { hosts, instances } = this.context.model.clusters[cluster];
+    const isSameDay = hour - this.steps[cluster] < DEMAND_STEPS_PER_DAY - this.stepOf(cluster);
+    this.steps[cluster] = hour;
+    if (isSameDay) return;
+    for (const host of hosts) {
+      const row = this.writableRow(host);
+      this.hourly.fill(0, row, row + DEMAND_STEPS_PER_DAY);
+    }
+    for (const instance of instances) {
+      const host = this.countedOn[instance];
+      if (host !== NONE)
+        this.profiles.addRestOfDay(instance, hour + CYCLE, 1, this.hourly, DEMAND_STEPS_PER_DAY * host);
+    }
+  }
+
+  /**
    * Moves the forecast CPU demand of `instance` to `host` for the remaining hours of the day. If `host` is
    * -1, the demand is only removed from the previous host.
    */

@@ -86,9 +86,9 @@ const PILOT_STOPPING_LIMITS = { variance: 0.05, doubt: 0.3 };
 const DEEP_EXPLORATION_ROUNDS = { replications: 2, rounds: 4 };
 /**
  * The full event budget for the branches of a replication. It is the larger of `least` events and
- * `perNominalEvent` times the cost of the nominal path. `least` applies to a small model, and is scaled down
- * where events cost more. Branches within a replication are evenly spaced. They therefore give less variance
- * than the same number of branches spread over several replications.
+ * `perNominalEvent` times the `observedEvents` of the nominal path. `least` applies to a small model, and is
+ * scaled down where events cost more. Branches within a replication are evenly spaced. They therefore give
+ * less variance than the same number of branches spread over several replications.
  */
 const BRANCH_EVENT_BUDGET = { least: 50_000, perNominalEvent: 2 };
 /**
@@ -275,7 +275,7 @@ export class PilotPlanner {
     const forecast = this.forecastFrom(pooled);
     const { nominalEvents } = forecast;
     const eventCost = relativeEventCost(this.model);
-    const full = fullBranchBudget(this.model, nominalEvents);
+    const full = fullBranchBudget(this.model, forecast.observedEvents);
     const isLarge = nominalEvents * eventCost > LARGE_MODEL_EVENTS;
     const rounds = isLarge ? PILOT_ROUND_REPLICATIONS.large : PILOT_ROUND_REPLICATIONS.usual;
     if (isFirst) {
@@ -502,9 +502,9 @@ export class PilotPlanner {
 }
 
 /** Returns the events that `BRANCH_EVENT_BUDGET` allows for the branches of one replication. */
-export function fullBranchBudget(model: Model, nominalEvents: number): number {
+export function fullBranchBudget(model: Model, observedEvents: number): number {
   const { least, perNominalEvent } = BRANCH_EVENT_BUDGET;
-  return Math.max(least / relativeEventCost(model), perNominalEvent * nominalEvents);
+  return Math.max(least / relativeEventCost(model), perNominalEvent * observedEvents);
 }
 
 export function hasSlowBranches(model: Model): boolean {
