@@ -1,7 +1,7 @@
 /** Decides on which platform to build, from the smallest design on each. */
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
-import { type Decision, decide } from "../study/decision/decide.ts";
-import type { RankedDesign } from "../study/decision/design.ts";
+import { type Decision, decide, leadersOf } from "../study/decision/decide.ts";
+import { designVerdictOf, numbersOf, type RankedDesign } from "../study/decision/design.ts";
 import type { Evidence } from "../study/decision/evidence.ts";
 import { ALL_SERVICES } from "../study/differences/difference.ts";
 import { subtractEstimates } from "./differences.ts";
@@ -12,6 +12,8 @@ export interface PlatformChoice extends Decision {
   readonly isShown: boolean;
   /** Whether a design that qualifies was ruled out, because it survives fewer failures. */
   readonly isBySurvival: boolean;
+  /** The designs that qualify and are as small as the best, but have more downtime. */
+  readonly worse: readonly number[];
 }
 
 /** The designs that fail the fewest failure tests are ranked by cost or, without prices, by their hosts. */
@@ -39,7 +41,11 @@ export function choosePlatform(designs: readonly SizedDesign[]): PlatformChoice 
   });
   const rule = { criterion: "cost", service: 0, services: 1, hasSlo: true } as const;
   const decision = decide(safest, rule, { differenceOf: differencesOf(designs) });
-  return { ...decision, isShown, isBySurvival: losses.some((count) => count > fewest) };
+  const least = safest.find(({ number }) => number === decision.best)?.cost;
+  const worse = numbersOf(
+    safest.filter((design) => design.cost === least && designVerdictOf(design) === "met"),
+  ).filter((number) => !leadersOf(decision).includes(number));
+  return { ...decision, isShown, isBySurvival: losses.some((count) => count > fewest), worse };
 }
 
 function lossesOf({ clusters }: SizedDesign): number {

@@ -4,12 +4,12 @@
  */
 
 import { costsDiffer, designVerdictOf } from "../../analysis/study/decision/design.ts";
+import { rank, rankingRuleOf } from "../../analysis/study/decision/ranking.ts";
 import { isReferenceDesign } from "../../analysis/sweep/conclusions/recommendation.ts";
-import type { DesignResult, SweepReportData, SweepTableRows } from "../read/sweep.ts";
+import type { SweepReportData, SweepTableRows } from "../read/sweep.ts";
 import { sweepAnswerOf } from "../views/sweep/answer.ts";
 import { parameterFindingSentences } from "../views/sweep/finding.ts";
 import { lateDesignsOf } from "../views/sweep/late-designs.ts";
-import { sortedDesigns } from "../views/sweep/ranking.ts";
 
 export function sweepJson(
   data: SweepReportData,
@@ -57,20 +57,17 @@ export function sweepConclusionJson(data: SweepReportData): SweepConclusionJson 
   };
 }
 
+/** Ranks the designs by their cost alone, even if downtime has a price or the sweep has conditions. */
 function cheapestDesignOf(data: SweepReportData): number | null {
   const { designs, run } = data;
   const cases = run.recommendation?.cases ?? [];
   if (!costsDiffer(designs) || cases.some(({ guess }) => guess)) return null;
   if (run.recommendation?.criterion === "cost" && cases.length === 1) return cases[0].best;
   const overloaded = new Set(run.overloaded?.map(({ point }) => point));
-  const qualifies = (design: DesignResult): boolean =>
-    design.cost !== undefined &&
-    designVerdictOf(design) === "met" &&
-    !overloaded.has(design.number) &&
-    !isReferenceDesign(design, run.recommendation);
   const late = lateDesignsOf(data);
-  const numbers = sortedDesigns(designs, "cost")
-    .filter(qualifies)
-    .map(({ number }) => number);
-  return numbers.find((number) => !late.has(number)) ?? numbers[0] ?? null;
+  const buildable = designs
+    .filter((design) => !overloaded.has(design.number) && !isReferenceDesign(design, run.recommendation))
+    .map((design) => ({ ...design, isLate: late.has(design.number) }));
+  const rule = { ...rankingRuleOf([designs], run.services.length), criterion: "cost" } as const;
+  return rank(buildable, rule, { differenceOf: () => undefined }).leaders[0]?.number ?? null;
 }

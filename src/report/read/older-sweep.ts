@@ -19,7 +19,7 @@ export function isStoredDrill(folder: string, request: StoredRequest | undefined
 }
 
 /** Ranks designs without their replications. They tie if the sweep says so, or if their intervals overlap. */
-export function recommendationFromIntervals(
+function recommendationFromIntervals(
   run: SweepManifest,
   designs: readonly SweptDesign[],
 ): SweepRecommendation | undefined {
@@ -42,20 +42,25 @@ export function recommendationFromIntervals(
 
 /** The first engine whose sweeps break their ties. */
 const DECIDING_ENGINE = 197;
+/** The engine of 0.11.0, whose sweeps were the first to compare the other figures of tied designs. */
+const TRADING_ENGINE = 190;
 
-/** Returns the stored recommendation. Before 0.12.0, only `trade_offs` said what its tied designs trade. */
-export function recommendationWithTrades({
-  recommendation,
-  trade_offs = [],
-  engine,
-}: SweepManifest): SweepRecommendation | undefined {
-  if (recommendation === undefined || (engine ?? 0) >= DECIDING_ENGINE) return recommendation;
+/**
+ * Returns the stored or derived recommendation. Before 0.12.0, only `trade_offs` said what its ties trade.
+ */
+export function recommendationOfStoredSweep(
+  run: SweepManifest,
+  designs: readonly SweptDesign[],
+): SweepRecommendation | undefined {
+  const { recommendation = recommendationFromIntervals(run, designs), trade_offs = [], engine = 0 } = run;
+  if (recommendation === undefined || engine >= DECIDING_ENGINE) return recommendation;
   const cases = recommendation.cases.map((each) => {
     const chosen = chosenDesignsOf(each);
     const trade = (trade_offs.find(({ designs }) => designs.includes(chosen[0]))?.figures ?? [])
       .map((figure) => ({ ...figure, lowest: figure.lowest.filter((design) => chosen.includes(design)) }))
       .filter(({ lowest }) => lowest.length > 0 && lowest.length < chosen.length);
-    return trade.length > 0 ? { ...each, trade } : each;
+    if (trade.length > 0) return { ...each, trade };
+    return engine < TRADING_ENGINE && chosen.length > 1 ? { ...each, is_unchecked: true as const } : each;
   });
   return { ...recommendation, cases };
 }

@@ -34,7 +34,7 @@ import { CAUSES_TABLE, METRICS_TABLE, SENSITIVITY_TABLE } from "../../tables/tab
 import type { Estimate } from "../../text/format/format.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
-import { isStoredDrill, recommendationFromIntervals, recommendationWithTrades } from "./older-sweep.ts";
+import { isStoredDrill, recommendationOfStoredSweep } from "./older-sweep.ts";
 
 export interface SweepReportData {
   readonly run: SweepManifest;
@@ -235,7 +235,7 @@ export async function readSweep(folder: string): Promise<StoredSweep> {
     folder,
     run: {
       ...run,
-      recommendation: recommendationWithTrades(run) ?? recommendationFromIntervals(run, designs),
+      recommendation: recommendationOfStoredSweep(run, designs),
       diagnostics: run.diagnostics ?? sweepWarnings(run, designs, []),
     },
     designs: withAgreement(run, designs, metrics),

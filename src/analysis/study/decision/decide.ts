@@ -1,4 +1,4 @@
-/** Decides which of several designs to build. `compare`, `size` and a sweep without `--select` call this. */
+/** Decides which of several designs to build. Only `sweep --select` has a procedure of its own. */
 
 import { z } from "zod";
 import { groupByKey } from "../../../text/format/grouped.ts";
@@ -31,10 +31,14 @@ export const DECISION_SCHEMA = z.object({
   trade: TRADED_FIGURES.optional(),
   /** Without a `trade`, set if their estimates differ materially, so that more replications may decide. */
   is_open: z.literal(true).optional(),
+  /** Set in a sweep of a release before 0.11.0, which did not compare the other figures of tied designs. */
+  is_unchecked: z.literal(true).optional(),
   /** The designs that tie with these in the ranking, and lose in other respects. */
   dropped: DESIGNS.optional(),
-  /** Why they lose: another rebalancing setting suffices, or they are higher in some figures. */
-  dropped_for: z.union([z.literal("rebalancing"), TRADED_FIGURES]).optional(),
+  /**
+   * Why they lose: a gentler rebalancing suffices, their tie rests on a guess, or some figures are higher.
+   */
+  dropped_for: z.union([z.enum(["rebalancing", "guess"]), TRADED_FIGURES]).optional(),
   /** The key of an assumed component that would pick the design, and the choice with and without it. */
   guess: z.object({ setting: z.string(), with: DESIGNS, without: DESIGNS }).optional(),
   /** The designs that miss an SLO only because of assumed components, by the key of the main one. */
@@ -57,20 +61,24 @@ export function decide(designs: readonly RankedDesign[], rule: RankingRule, evid
     ...(missed.length > 0 && { missed_by_guess: missed }),
   };
   if (leaders.length === 0) return none;
-  const { chosen, respects, isGentlest } = breakTie(leaders, rule, evidence);
-  const others = designs.some(hasGuesses) ? chosenWithoutGuesses(designs, rule, evidence) : numbersOf(chosen);
-  if (!chosen.some(({ number }) => others.includes(number))) {
-    const rivals = designs.filter((design) => chosen.includes(design) || others.includes(design.number));
+  const { chosen: unbeaten, respects, isGentlest } = breakTie(leaders, rule, evidence);
+  const others = designs.some(hasGuesses)
+    ? chosenWithoutGuesses(designs, rule, evidence)
+    : numbersOf(unbeaten);
+  const chosen = unbeaten.filter(({ number }) => others.includes(number));
+  if (chosen.length === 0) {
+    const rivals = designs.filter((design) => unbeaten.includes(design) || others.includes(design.number));
     const setting = mainGuessOf(rivals.some(hasGuesses) ? rivals : designs);
-    return { ...none, guess: { setting, with: numbersOf(chosen), without: others } };
+    return { ...none, guess: { setting, with: numbersOf(unbeaten), without: others } };
   }
   const [best, ...tied] = numbersOf(chosen);
   const dropped = leaders.filter((design) => !chosen.includes(design));
   const trade = respects.tradedAmong(chosen);
-  const advantages = (): TradedFigure[] =>
-    respects
-      .tradedAmong(leaders)
-      .filter(({ lowest }) => lowest.some((number) => [best, ...tied].includes(number)));
+  const reasonToDrop = (): Decision["dropped_for"] => {
+    if (chosen.length < unbeaten.length) return "guess";
+    const advantages = isGentlest ? [] : respects.advantagesOf(chosen);
+    return advantages.length > 0 ? advantages : "rebalancing";
+  };
   return {
     ...none,
     best,
@@ -78,10 +86,7 @@ export function decide(designs: readonly RankedDesign[], rule: RankingRule, evid
     ...(trade.length > 0 && { trade }),
     ...(trade.length === 0 &&
       (respects.lookUnlike(chosen) || scoresLookUnlike(chosen, rule)) && { is_open: true }),
-    ...(dropped.length > 0 && {
-      dropped: numbersOf(dropped),
-      dropped_for: isGentlest ? "rebalancing" : advantages(),
-    }),
+    ...(dropped.length > 0 && { dropped: numbersOf(dropped), dropped_for: reasonToDrop() }),
   };
 }
 

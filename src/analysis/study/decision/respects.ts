@@ -84,6 +84,16 @@ export class Respects {
     return sooner.length === 0 ? figures : [...figures, { ...MIGRATIONS, lowest }];
   }
 
+  /**
+   * Returns the figures in which one of `chosen` is materially and significantly better than another design.
+   */
+  advantagesOf(chosen: readonly RankedDesign[]): TradedFigure[] {
+    const others = this.#designs.filter((design) => !chosen.includes(design));
+    return this.figures
+      .filter((figure) => chosen.some((own) => others.some((other) => this.#isWorse(other, own, figure))))
+      .map((figure) => ({ ...figure, lowest: numbersOf(this.#lowestIn(this.#designs, figure)) }));
+  }
+
   /** Returns whether the estimates of `designs` differ materially in any figure. */
   lookUnlike(designs: readonly RankedDesign[]): boolean {
     return this.figures.some((figure) => this.#lowestIn(designs, figure).length < designs.length);

@@ -58,12 +58,13 @@ export function adviceOverview(advice: Advice): Blocks {
   );
 }
 
-function guessLines({ alternatives }: Advice): TextLine[] {
-  const withheld = alternatives.filter(({ guess }) => guess !== undefined);
-  return groupByKey(withheld, ({ guess }) => guess).map(([setting, [{ title }]]) =>
-    warningToneLine(
-      `Set \`${setting}\` first, because an assumed component decides whether to ${lowercaseFirst(title)}.`,
-    ),
+function guessLines({ alternatives, objectives }: Advice): TextLine[] {
+  const questions = [
+    ...alternatives.map(({ guess, title }) => ({ guess, question: `to ${lowercaseFirst(title)}` })),
+    ...objectives.map(({ guess, service }) => ({ guess, question: `${service} misses its SLO` })),
+  ].filter(({ guess }) => guess !== undefined);
+  return groupByKey(questions, ({ guess }) => guess).map(([setting, [{ question }]]) =>
+    warningToneLine(`Set \`${setting}\` first, because an assumed component decides whether ${question}.`),
   );
 }
 

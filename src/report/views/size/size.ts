@@ -146,18 +146,10 @@ function platformNamer(designs: readonly SizedDesign[]): (numbers: readonly numb
 function choiceRemarks({ designs }: Sizing): string[] {
   const choice = choosePlatform(designs);
   const nameOf = platformNamer(designs);
-  const chosen = chosenDesignsOf(choice).map((number) => designs[number]);
-  const sizeOf = ({ cost_per_year: cost, hosts }: SizedDesign): number => cost?.total ?? hosts;
-  const rivals = [...designs.keys()].filter(
-    (number) =>
-      chosen.some(
-        (best) => sizeOf(best) === sizeOf(designs[number]) && best.verdict === designs[number].verdict,
-      ) && !chosen.includes(designs[number]),
-  );
   return [
     ...(choice.guess ? guessSentences(choice.guess, nameOf).slice(1) : []),
-    ...(rivals.length > 0 && !choice.isBySurvival
-      ? [`The design on ${nameOf(rivals)} is no larger, but has more downtime.`]
+    ...(choice.worse.length > 0
+      ? [`The design on ${nameOf(choice.worse)} is no larger, but has more downtime.`]
       : []),
     ...missedByGuessSentences([choice], nameOf),
   ];

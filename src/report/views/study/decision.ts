@@ -39,6 +39,11 @@ export function decisionSentences(
   const chosen = chosenDesignsOf(decision);
   const build = `Build ${nameOf(chosen)}`;
   if (trade !== undefined) return [tradeSentence(trade, nameOf), `These designs tie for ${meritOf("meet")}.`];
+  if (chosen.length > 1 && decision.is_unchecked)
+    return [
+      `${build}, which tie for ${meritOf("meet")}.`,
+      "Repeat this older sweep to compare their other figures.",
+    ];
   if (chosen.length > 1)
     return [
       `${build}, which ${decision.is_open ? "this sample cannot tell apart" : "are equivalent"}: they tie for ${meritOf("meet")}.`,
@@ -51,6 +56,7 @@ export function decisionSentences(
 }
 
 function advantageText(reason: NonNullable<Decision["dropped_for"]>): string {
+  if (reason === "guess") return "a lead that holds with and without the outages of assumed components";
   return reason === "rebalancing"
     ? "the gentlest rebalancing beyond which degraded time and unmet CPU do not improve materially"
     : `${gainsText(reason)} than other designs that tie`;

@@ -34,3 +34,14 @@ test.each([
 ])("among platforms, %s", (_, rows, chosen) => {
   expect(chosenDesignsOf(choosePlatform(rows.map(design)))).toEqual(chosen);
 });
+
+test("only a design that qualifies and is no larger loses for its downtime", () => {
+  const rows = [
+    {},
+    { downtime: 900 },
+    { hosts: 9, downtime: 900 },
+    { verdict: "missed" },
+    { survives: false },
+  ];
+  expect(choosePlatform(rows.map(design)).worse).toEqual([1]);
+});

@@ -61,6 +61,12 @@ const firstSentence = (...rows) =>
   })[0];
 
 describe("among designs that tie", () => {
+  test("the reason names only the figures whose difference is significant", () => {
+    expect(
+      firstSentence({ degraded: 0, migrations: [0, 900] }, { degraded: 600, migrations: [500, 900] }),
+    ).toBe("Build A, because it has less degraded time than other designs that tie.");
+  });
+
   test.each([
     ["degraded", 0, 59, 62],
     ["unmet", 0, 0.9e-4, 1.1e-4],
@@ -198,6 +204,14 @@ describe("an assumed component", () => {
 
   test("that burdens only the loser, by less than its loss, decides nothing", () => {
     expect(chosen({ downtime: 900, guessed: guess(100) }, { downtime: 600 })).toEqual([1]);
+  });
+
+  test("on which a tie rests leaves only the design that leads with and without it", () => {
+    const rows = [{ downtime: 600 }, { downtime: 600, guessed: guess(500) }];
+    expect(decided(...rows)).toMatchObject({ best: 1, tied: [], dropped: [0], dropped_for: "guess" });
+    expect(firstSentence(...rows)).toBe(
+      "Build B, because it has a lead that holds with and without the outages of assumed components.",
+    );
   });
 
   test("that makes the cheaper design miss its SLO leaves no winner", () => {
