@@ -10,7 +10,7 @@ import type { Estimate } from "../text/format/estimate.ts";
 import { downtimeTextOrUnderOneSecond } from "../text/format/floored.ts";
 import { DURATION_UNIT_SCALE, formatRoughInterval, joinEstimateAndInterval } from "../text/format/rough.ts";
 import { YEAR } from "../text/units.ts";
-import type { Evaluation, EvaluationControls } from "./evaluation/evaluation.ts";
+import type { Evaluation } from "./evaluation/evaluation.ts";
 import type { MultiRunOptions } from "./options.ts";
 import { secondsSince } from "./pool/progress.ts";
 import { type RunSize, replicationsForEstimate, targetPrecisionsByService } from "./precision.ts";
@@ -91,7 +91,7 @@ function currentAvailability(accumulator: ServiceRecords, confidence: number) {
 export function runProgressReporter(
   runs: readonly Evaluation[],
   { onProgress, confidence }: MultiRunOptions,
-): EvaluationControls["onBatch"] {
+): (design: number) => void {
   const start = performance.now();
   const accumulators = runs.map(({ accumulator }) => accumulator);
   const provisional = (): string[] => provisionalDowntimeLines(accumulators, confidence);
@@ -103,8 +103,10 @@ export function runProgressReporter(
     share = Math.max(share, sum(runs.map((run) => run.replications)) / runs.length / each);
     return share;
   };
-  return (_, run) => {
-    const [index, done, of] = [runs.indexOf(run), run.replications, run.runSize?.replications ?? 0];
+  return (index) => {
+    const run = runs[index];
+    const done = run.replications;
+    const of = run.runSize?.replications ?? 0;
     if (done < of && runs.slice(0, index).some(({ replications }) => replications < of)) return;
     const current = () => currentAvailability(run.accumulator, confidence);
     onProgress?.(

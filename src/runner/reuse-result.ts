@@ -16,6 +16,7 @@ import {
   QUORUM_EVENTS_TABLE,
 } from "../tables/tables.ts";
 import type { CheckpointStore } from "./checkpoints/checkpoint-store.ts";
+import type { RunnerOptions } from "./options.ts";
 import { resultStorageSpecFor } from "./run-tables.ts";
 import type { StoredRun } from "./stored/stored-run.ts";
 
@@ -28,9 +29,14 @@ export async function checkpointStoredRun(
   checkpoints: CheckpointStore,
   run: StoredRun,
   designIndex: number,
-  { migrations, signal }: { readonly migrations: boolean; readonly signal?: AbortSignal },
+  { seed, migrations, signal }: Pick<RunnerOptions, "seed" | "migrations" | "signal">,
 ): Promise<void> {
-  const design = { ...resultStorageSpecFor(run.model, designIndex, migrations), plan: run.plan };
+  const design = {
+    ...resultStorageSpecFor(run.model, migrations),
+    number: designIndex,
+    seed,
+    plan: run.plan,
+  };
   const saved = checkpoints.of(design);
   const isAmbiguous = duplicateFlags(nameDictionariesOf(run.model).parts);
   for await (const { from, to, batches } of readStoredRowBatches(

@@ -38,9 +38,8 @@ import { nonRoutineIncidentRows } from "./routine-incidents.ts";
  */
 export function resultStorageSpecFor(
   model: Model,
-  number: number,
   migrations: boolean,
-): Omit<CheckpointedDesign, "plan"> {
+): Pick<CheckpointedDesign, "model" | "tables" | "thinned"> {
   const tables: TableDefinition[] = [
     REPLICATIONS_TABLE,
     ACTIVITY_TABLE,
@@ -58,12 +57,12 @@ export function resultStorageSpecFor(
   if (simulatesDataLoss(model.services)) tables.push(DATA_LOSSES_TABLE);
   // The incidents table normally omits routine activity such as rebalancing. If the migrations table is
   // written, keep those rows, because it refers to them.
-  if (migrations) return { number, model, tables: [...tables, LIVE_MIGRATIONS_TABLE] };
+  if (migrations) return { model, tables: [...tables, LIVE_MIGRATIONS_TABLE] };
   const thinned = (batches: readonly ColumnBatch[]) =>
     batches.map((batch) =>
       batch.table === INCIDENTS_TABLE.name ? nonRoutineIncidentRows(batches, model) : batch,
     );
-  return { number, model, tables, thinned };
+  return { model, tables, thinned };
 }
 
 /** Returns whether a run of `model` keeps `table` in its results folder. */
@@ -89,7 +88,7 @@ export class RunTableWriter {
     this.#model = model;
     makeFolders(folder);
     try {
-      for (const table of resultStorageSpecFor(model, 0, migrations).tables) {
+      for (const table of resultStorageSpecFor(model, migrations).tables) {
         if (!isTableStored(table, model)) continue;
         const writer = new TableWriter(join(folder, table.file), table, names, metadata);
         this.#writers.push({ table, writer });

@@ -3,7 +3,7 @@
 import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
 import type { RunnerOptions } from "./options.ts";
-import { RunSession } from "./session.ts";
+import { simulateRuns } from "./run-study.ts";
 import type { RunScenario } from "./stored/described-scenario.ts";
 
 /** The result of a run, and whether it replaced an earlier one. */
@@ -20,22 +20,10 @@ export interface RunOutcome {
  * for any number of workers. Rejects with a ResultsError if the folder cannot be used, and with a
  * ReplicationError if a replication fails; the folder then contains no new tables.
  */
-export async function executeRun(
-  scenario: RunScenario,
-  model: Model,
-  options: RunnerOptions,
-): Promise<RunOutcome> {
-  const session = await RunSession.open("run", [{ scenario, model }], options);
-  const { job } = session;
-  try {
-    const { runs } = await session.evaluate();
-    const { result } = await runs[0].write();
+export function executeRun(scenario: RunScenario, model: Model, options: RunnerOptions): Promise<RunOutcome> {
+  return simulateRuns("run", [{ scenario, model }], options, async ({ runs: [run], job }) => {
+    const { result } = await run.write();
     if (result.run.replications.finished > 0) job?.publish();
     return { result, replaced: job?.replaces ?? false };
-  } catch (error) {
-    session.fail(error);
-    throw error;
-  } finally {
-    await session.close();
-  }
+  });
 }

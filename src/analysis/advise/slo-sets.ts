@@ -103,7 +103,10 @@ export async function searchChangeSetsMeetingSlos(
   if (meeting.length === 0)
     return {
       closest: screening.whole.experiment.evaluationOf(await search.closestOf(wholes)),
-      partial: await changesMeetingSomeSlos(screening, now, wholes),
+      partial: await changesMeetingSomeSlos(screening, now, [
+        ...useful.map((candidate) => applyCandidatesInOrder([candidate], screening.baseline)),
+        ...wholes,
+      ]),
     };
   return {
     cheapest: await search.setOf(meeting.toSorted(byCost)[0]),
@@ -112,25 +115,28 @@ export async function searchChangeSetsMeetingSlos(
 }
 
 /**
- * Returns the fewest changes of one of `chains` that meet as many missed SLOs as any does, and break none.
+ * Returns the cheapest changes of one of `chains` that meet as many missed SLOs as any does, and break none.
  */
 async function changesMeetingSomeSlos(
   screening: ChangeScreener,
   now: SloStatuses,
   chains: readonly Chain[],
 ): Promise<Chain | undefined> {
-  let best: { chain: Chain; fixed: number[] } | undefined;
+  const found: { chain: Chain; fixed: number[] }[] = [];
   for (const chain of chains.filter(({ length }) => length > 0)) {
     const last = chain[chain.length - 1];
     const after = await screening.sloStatusesOf(last.after);
     const fixed = [...now.keys()].filter((slo) => now[slo].verdict === "missed" && after[slo].use < 1);
-    const isBetter = fixed.length > (best?.fixed.length ?? 0);
-    if (isBetter && !breaksSlo(now, after) && !blocksRolloutOrPlacement(last)) best = { chain, fixed };
+    if (fixed.length > 0 && !breaksSlo(now, after) && !blocksRolloutOrPlacement(last))
+      found.push({ chain, fixed });
   }
+  const [best] = found.toSorted((a, b) => b.fixed.length - a.fixed.length || byCost(a.chain, b.chain));
   if (best === undefined) return undefined;
-  const { chain, fixed } = best;
-  const search = new SetSearch(screening, now, (slo) => fixed.includes(slo) || !isOverErrorBudget(now[slo]));
-  return (await search.firstMeeting([chain])) && search.reduced(chain);
+  const isWanted = (slo: number): boolean => best.fixed.includes(slo) || !isOverErrorBudget(now[slo]);
+  const search = new SetSearch(screening, now, isWanted);
+  const alike = found.filter(({ fixed }) => String(fixed) === String(best.fixed)).map(({ chain }) => chain);
+  const meeting = await search.firstMeeting(alike.toSorted(byCost));
+  return meeting && search.reduced(meeting);
 }
 
 /**

@@ -10,7 +10,7 @@ import {
   type StoredRequest,
 } from "../../runner/checkpoints/request.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
-import { buildStoredRequest } from "../../runner/session.ts";
+import { buildStoredRequest } from "../../runner/run-study.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { prepareResultsFolder } from "../../storage/folder/prepare.ts";
 import { commandOfStoredResult, folderOccupiedMessage } from "../../storage/folder/stored-command.ts";

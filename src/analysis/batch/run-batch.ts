@@ -11,7 +11,7 @@ import type { MultiRunOptions } from "../../runner/options.ts";
 import { runInConcurrentSlots } from "../../runner/pool/in-order.ts";
 import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import type { RunOutcome } from "../../runner/run.ts";
-import { runShard } from "../../runner/run-shard.ts";
+import { runShard } from "../../runner/run-study.ts";
 import { readRunResult } from "../../runner/stored/read-result.ts";
 import { closeAndThrow } from "../../storage/closing.ts";
 import { holdsFinishedResult } from "../../storage/folder/finished-result.ts";

@@ -4,26 +4,18 @@ import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.
 import { estimateCost } from "../../metrics/estimates/estimate.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
-import { YEAR } from "../../text/units.ts";
 import type { DesignOverload } from "../../warnings/overload/overload.ts";
 import { overloadText } from "../../warnings/wording/overload-catalog.ts";
-import { decideAmongCapable } from "../study/capable-designs.ts";
 import { DECISION_SCHEMA, decide, leadersOf } from "../study/decision/decide.ts";
 import { numbersOf, type RankedDesign } from "../study/decision/design.ts";
 import { DesignComparer, downtimeFigureOf, type Evidence } from "../study/decision/evidence.ts";
 import { CRITERIA, type RankingRule, rankingRuleOf, tiedForLowest } from "../study/decision/ranking.ts";
 import { adequacyOf, rebalancingGroupsOf } from "../study/decision/rebalancing.ts";
-import {
-  judgedServiceNames,
-  judgedServicesOfDesign,
-  reportedServiceNames,
-  reportedServicesOfDesign,
-  siteOf,
-  summarizeDesign,
-} from "../study/design-summary.ts";
-import { costSamplesOf, serviceSamplesOf, sideEffectSamplesOf } from "../study/differences/design-samples.ts";
-import { unsharedPricedServices, withoutPricesOf } from "../study/differences/shared-prices.ts";
-import { pairedDifferencesOf, rankedDesignsOf, type StudiedDesign } from "../study/studied-design.ts";
+import { summarizeDesign } from "../study/design-summary.ts";
+import { withoutPricesOf } from "../study/differences/shared-prices.ts";
+import { rankedDesignsOf, type StudiedDesign } from "../study/studied-design.ts";
+import { StudyDesigns } from "../study/study-designs.ts";
+import { decideAmongCapable, evidenceOf, type StudyResult } from "../study/study-result.ts";
 
 const NAMES = z.array(z.string()).readonly();
 
@@ -65,43 +57,19 @@ export async function recommendVariant(
   variants: readonly SimulatedVariant[],
   { confidence, workers }: { readonly confidence: number; readonly workers: number },
 ): Promise<ComparisonRecommendation | undefined> {
-  const candidates = variants.map(({ model }) => summarizeDesign(model));
-  const names = variants.length > 1 ? reportedServiceNames(candidates) : [];
-  if (names.length === 0) return undefined;
-  const unshared = unsharedPricedServices(candidates.map(({ services }) => services));
-  const designs = variants.map(({ result, accumulator }, number): StudiedDesign => {
-    const reported = reportedServicesOfDesign(candidates[number], names);
-    return {
-      ...result,
-      number,
-      candidate: candidates[number],
-      services: reported.map(({ index }) => result.services[index]),
-      downtimeCost: estimateCost(withoutPricesOf(accumulator, unshared), confidence).cost_downtime_period,
-      findings: { warnings: result.run.diagnostics },
-      samples: [
-        ...serviceSamplesOf(accumulator, reported, ["downtime_per_year"]),
-        ...costSamplesOf(accumulator, unshared),
-      ],
-      sideEffects: sideEffectSamplesOf(accumulator, reported),
-    };
-  });
-  const sites = new Map<number, string>();
+  const result = studyResultOf(variants, confidence);
+  const { services } = result.study;
+  if (variants.length < 2 || services.length === 0) return undefined;
   const choice = new VariantChoice(
-    rankedDesignsOf(designs),
+    rankedDesignsOf(result.designs),
     variants.map(({ model }) => model.name),
-    names.length,
-    {
-      differenceOf: pairedDifferencesOf(designs, confidence),
-      siteOf: (design) => sites.getOrInsertComputed(design, () => siteOf(variants[design].model)),
-      period: candidates[0].isScripted ? candidates[0].observed : YEAR,
-    },
+    services.length,
+    evidenceOf(result, confidence),
   );
-  const judged = judgedServiceNames(candidates);
-  const overloadOf = (design: number): Promise<DesignOverload | undefined> =>
-    variants[design].overloadOf(judgedServicesOfDesign(candidates[design], judged).map(({ index }) => index));
   const overloaded = new Map<number, DesignOverload>();
   const recommendation = await decideAmongCapable(
-    { decide: (excluded) => choice.without(excluded), leadersOf, overloadOf, workers },
+    result,
+    { decide: (excluded) => choice.without(excluded), leadersOf, workers },
     overloaded,
   );
   const reasons = [...overloaded].map(([design, each]) => ({
@@ -109,6 +77,28 @@ export async function recommendVariant(
     reason: overloadText(each.cluster, each.services, each),
   }));
   return { ...recommendation, overloaded: reasons.sort((a, b) => a.design - b.design) };
+}
+
+function studyResultOf(variants: readonly SimulatedVariant[], confidence: number): StudyResult {
+  const study = new StudyDesigns(variants.map(({ model }) => summarizeDesign(model)));
+  const designs = variants.map(
+    ({ result, accumulator }, number): StudiedDesign => ({
+      ...result,
+      ...study.samplesOf(number, accumulator),
+      number,
+      candidate: study.summaries[number],
+      services: study.reportedOf(number).map(({ index }) => result.services[index]),
+      downtimeCost: estimateCost(withoutPricesOf(accumulator, study.unshared), confidence)
+        .cost_downtime_period,
+      findings: { warnings: result.run.diagnostics },
+    }),
+  );
+  return {
+    study,
+    designs,
+    modelOf: (design) => variants[design].model,
+    overloadOf: (design) => variants[design].overloadOf(study.judgedOf(design)),
+  };
 }
 
 export class VariantChoice {

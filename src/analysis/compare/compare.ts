@@ -13,7 +13,7 @@ import type { ActiveRun, CompiledScenario, FinishedRun } from "../../runner/acti
 import { holdsRequestedResult } from "../../runner/checkpoints/finished.ts";
 import { forEachDesign } from "../../runner/evaluation/evaluation.ts";
 import type { MultiRunOptions } from "../../runner/options.ts";
-import { buildStoredRequest, RunSession } from "../../runner/session.ts";
+import { buildStoredRequest, simulateRuns } from "../../runner/run-study.ts";
 import { readRunResult } from "../../runner/stored/read-result.ts";
 import {
   verifiedResultFilePath,
@@ -98,14 +98,11 @@ export async function readComparison(
  * first variant is the baseline. All variants run as many replications as the most demanding one needs for
  * the requested precision. Rejects with the same errors as a single run.
  */
-export async function runVariantComparison(
+export function runVariantComparison(
   variants: readonly CompiledScenario[],
   options: ComparisonSetup,
 ): Promise<CompareOutcome> {
-  const session = await RunSession.open("compare", variants, options);
-  const { job } = session;
-  try {
-    const { runs, folder } = await session.evaluate();
+  return simulateRuns("compare", variants, options, async ({ runs, job, folder }) => {
     // An interrupted comparison ends before the first variant that has no replications.
     const started = runs.filter((_, i) => runs.slice(0, i + 1).every(({ replications }) => replications > 0));
     for (const run of runs.slice(started.length)) run.abort();
@@ -121,7 +118,9 @@ export async function runVariantComparison(
     }));
     const interrupted = options.signal?.aborted ?? false;
     const recommendation =
-      options.areVersions || interrupted ? undefined : await recommendVariant(simulated, options);
+      options.areVersions || interrupted || simulated.length === 0
+        ? undefined
+        : await recommendVariant(simulated, options);
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
       notRun: variants.slice(finished.length).map(({ model }) => model.name),
@@ -137,12 +136,7 @@ export async function runVariantComparison(
       return { ...outcome, omittedInputs };
     }
     return outcome;
-  } catch (error) {
-    session.fail(error);
-    throw error;
-  } finally {
-    await session.close();
-  }
+  });
 }
 
 /** Returns whether any variant finished a replication. If none did, nothing is written. */

@@ -66,7 +66,7 @@ export class EvaluationRunner {
 
   /** Creates the evaluation of `model`, which reuses the replications that the results folder has. */
   evaluationOf(model: Model, sampling: SamplingSetup, seed: string): DesignEvaluation {
-    const stored = { ...resultStorageSpecFor(model, this.#counts.length, false), seed };
+    const stored = { ...resultStorageSpecFor(model, false), number: this.#counts.length, seed };
     const runner = this.job?.withCheckpoints(sampling.runner, stored) ?? sampling.runner;
     const evaluation = new DesignEvaluation(model, { ...sampling, runner }, seed);
     this.#numbers.set(evaluation, stored.number);

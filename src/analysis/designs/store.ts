@@ -3,11 +3,11 @@
 import { join } from "node:path";
 import type { z } from "zod";
 import { leadingManifestFields } from "../../metrics/estimates/manifest.ts";
-import { ResumableJob } from "../../runner/checkpoints/job.ts";
 import { leadingRequestFields, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
-import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
+import type { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { manifestScenarioOf, type RunScenario } from "../../runner/stored/described-scenario.ts";
+import { withStudyResources } from "../../runner/study-resources.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import type { ResultsOverwritePolicy } from "../../storage/ownership/result-files.ts";
@@ -55,7 +55,7 @@ export type SearchMetadata = z.infer<z.ZodObject<typeof SEARCH_MANIFEST_FIELDS>>
  * Locks the results folder, runs `search` on a new pool, and stores its findings. A search is deterministic,
  * so it is resumed by repeating it with the checkpoints of its evaluations.
  */
-export async function runAndStoreSearch<Command extends "advise" | "size", T>(
+export function runAndStoreSearch<Command extends "advise" | "size", T>(
   {
     command,
     table,
@@ -69,10 +69,18 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
   request: SearchRequest,
   search: (pool: ReplicationPool, controls: SearchControls) => Promise<SearchOutcome<T>>,
 ): Promise<SearchMetadata & T & { command: Command }> {
-  const { seed, confidence, version, signal, folder } = request;
-  const run = async (job?: ResumableJob): Promise<SearchMetadata & T & { command: Command }> => {
+  const { seed, confidence, version, signal } = request;
+  const requestOf = (): StoredRequest => ({
+    ...leadingRequestFields(version, command, [scenario]),
+    ...inputs,
+    seed,
+    method: "forced",
+    migrations: false,
+    confidence,
+  });
+  return withStudyResources(requestOf, request, async ({ job, poolFor }) => {
     const start = performance.now();
-    const pool = new ReplicationPool(request);
+    const pool = poolFor();
     const counts: number[] = [];
     const {
       body,
@@ -104,23 +112,5 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
     writeManifestAndChecksums(staged, result);
     job.publish();
     return result;
-  };
-  if (folder === undefined) return run();
-  const asked = {
-    ...leadingRequestFields(version, command, [scenario]),
-    ...inputs,
-    seed,
-    method: "forced",
-    migrations: false,
-    confidence,
-  } as const;
-  const job = await ResumableJob.open(asked, { ...request, folder });
-  try {
-    return await run(job);
-  } catch (error) {
-    job.fail(error);
-    throw error;
-  } finally {
-    job.close();
-  }
+  });
 }

@@ -9,7 +9,7 @@ import { estimateRun } from "../../metrics/estimates/estimate.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
-import { Evaluation, simulateToPlannedSize } from "../../runner/evaluation/evaluation.ts";
+import { Evaluation, plannedStagesOf, simulateUntilRuleStops } from "../../runner/evaluation/evaluation.ts";
 import { manifestOfEvaluation, runAccumulatorFor } from "../../runner/evaluation/run-result.ts";
 import { chooseSampling, type SamplingSetup } from "../../runner/method.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
@@ -73,7 +73,7 @@ export async function refineLiveResult(
     next = REPORT_GROWTH * replications;
     onResult(result());
   };
-  await simulateToPlannedSize([evaluation], { ...options, onBatch });
+  await simulateUntilRuleStops(plannedStagesOf([evaluation], options.confidence), { ...options, onBatch });
   return result();
 }
 

@@ -1,10 +1,11 @@
 /** Implements `quorate sweep`: simulates many design points with common random numbers. */
 
 import { AnalysisStore } from "../../runner/checkpoints/analysis-store.ts";
-import { ResumableJob, type Shard } from "../../runner/checkpoints/job.ts";
+import type { ResumableJob, Shard } from "../../runner/checkpoints/job.ts";
 import { leadingRequestFields, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
-import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
+import type { ReplicationPool } from "../../runner/pool/replication-pool.ts";
+import { withStudyResources } from "../../runner/study-resources.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { YEAR } from "../../text/units.ts";
 import { listsEveryDesign } from "./conclusions/recommendation.ts";
@@ -41,7 +42,7 @@ export async function runSweep(
       ? evaluator.select(eligible)
       : evaluator.evaluateAll());
     const options = { ...requested, ...size };
-    const { services } = evaluator;
+    const { services } = evaluator.study;
     const points = results.map(
       (result, number): SimulatedDesign => ({
         ...result,
@@ -118,23 +119,22 @@ interface SweepResources {
 }
 
 /** Locks the results folder and starts the worker threads for the duration of `work`. */
-async function withEvaluator<T>(
+function withEvaluator<T>(
   sweep: ValidatedSweep,
   requested: RequestedSweepOptions,
   work: (evaluator: SweepEvaluator, resources: SweepResources) => Promise<T>,
 ): Promise<T> {
   const variants = scenarioFolders(sweep.scenarios);
-  const job = await ResumableJob.open(requestOf(sweep, requested), { ...requested, variants });
-  const analyses = new AnalysisStore(requested.folder, requested.version);
-  const pool = new ReplicationPool(requested, sweep.candidates.length, analyses);
-  try {
-    return await work(new SweepEvaluator(sweep, pool, job, requested), { job, pool, analyses });
-  } catch (error) {
-    job.fail(error);
-    throw error;
-  } finally {
-    await pool.close().finally(() => job.close());
-  }
+  return withStudyResources(
+    () => requestOf(sweep, requested),
+    { ...requested, variants },
+    (resources) => {
+      const job = resources.job as ResumableJob;
+      const analyses = new AnalysisStore(requested.folder, requested.version);
+      const pool = resources.poolFor(sweep.candidates.length, analyses);
+      return work(new SweepEvaluator(sweep, pool, job, requested), { job, pool, analyses });
+    },
+  );
 }
 
 function requestOf(sweep: ValidatedSweep, requested: RequestedSweepOptions): StoredRequest {

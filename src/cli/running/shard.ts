@@ -56,7 +56,7 @@ export async function executeRunShard(
 ): Promise<void> {
   const runOptions = runOptionsOf(options, designs);
   const replications = totalReplicationsToShard(runOptions);
-  const { runShard } = await import("../../runner/run-shard.ts");
+  const { runShard } = await import("../../runner/run-study.ts");
   return executeShard(part, options, (folder, signal, show) =>
     runShard(designs.length === 1 ? "run" : "compare", designs, {
       ...runOptions,

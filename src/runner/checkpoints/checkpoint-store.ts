@@ -37,14 +37,11 @@ const INTERVAL_MAX_MS = 300_000;
  */
 const BYTES_MAX = 1 << 21;
 
-/** One of the configurations that a command simulates: a scenario, a variant or a point of a sweep. */
+/** One design of a command. Its content and its seed identify its saved replications. */
 export interface CheckpointedDesign {
-  /** The index of this design (scenario, variant or sweep point) among those that are run together. */
+  /** The index of the design among those of the command. */
   readonly number: number;
-  /**
-   * If set, the design is identified by its content and this seed, so that another study can reuse its rows.
-   */
-  readonly seed?: string;
+  readonly seed: string;
   readonly model: Model;
   readonly plan: BranchPlan | undefined;
   /** The tables whose rows are saved. */
@@ -111,8 +108,7 @@ export class CheckpointStore {
 
   of(design: CheckpointedDesign): DesignCheckpoints {
     const { number, seed, model, plan, tables, thinned = (batches) => batches } = design;
-    const inputs = [seed, plan?.lasting, tables.map(({ name }) => name)];
-    const key = seed === undefined ? number : simulationKeyOf(model, inputs);
+    const key = simulationKeyOf(model, [seed, plan?.lasting, tables.map(({ name }) => name)]);
     // The name includes a hash of the importance-sampling plan (which failures to inject, and how often),
     // because results saved under one plan cannot be reused under another.
     const name = `${key} ${plan ? sha256([String(plan.classes), String(plan.frequencies)]).slice(0, 16) : "plain"}`;

@@ -37,7 +37,7 @@ import {
   wrapRequestWithChecksum,
 } from "./request.ts";
 
-/** These commands identify their designs by content, so they can reuse those of any earlier request. */
+/** These commands keep their replications, and reuse the designs of any earlier request. */
 const COMMANDS_BY_CONTENT: readonly StoredRequest["command"][] = ["sweep", "advise", "size"];
 
 /** Shard `number` (counted from 1) out of `of` equal shards of a run's replications. */

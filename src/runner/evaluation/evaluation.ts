@@ -96,22 +96,21 @@ export async function simulateUntilRuleStops(next: NextStage, controls: Evaluati
 }
 
 /**
- * Simulates `evaluations` in stages, each of which extends all of them to the largest size that any plans.
- * Only then are they extended to `minimum`, so that a resumed command takes the same steps as a new one.
+ * Returns stages that each extend all `evaluations` to the largest size that any plans. Only then are they
+ * extended to `minimum`, so that a resumed command takes the same steps as a new one.
  */
-export function simulateToPlannedSize(
+export function plannedStagesOf(
   evaluations: readonly Evaluation[],
-  controls: EvaluationControls & { readonly confidence: number },
+  confidence: number,
   minimum = 0,
-): Promise<void> {
+): NextStage {
   let done = -1;
-  const next = (): Stage => {
-    if (done >= 0) for (const each of evaluations) each.resize(controls.confidence);
+  return () => {
+    if (done >= 0) for (const each of evaluations) each.resize(confidence);
     const planned = Math.max(0, ...evaluations.map(({ runSize }) => runSize?.replications ?? 0));
     const wanted = planned > done ? planned : minimum;
     if (wanted <= done) return new Map();
     done = wanted;
     return stageOf(evaluations, wanted);
   };
-  return simulateUntilRuleStops(next, controls);
 }

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { executeRun } from "../../../src/runner/run.ts";
-import { runShard } from "../../../src/runner/run-shard.ts";
+import { runShard } from "../../../src/runner/run-study.ts";
 import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario, scenarioHash } from "../../../src/scenario/index.ts";
 import { writeManifestAndChecksums } from "../../../src/storage/folder/checksums.ts";

@@ -3,7 +3,11 @@ import { expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching/branching-simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { unavailabilitiesOfRun } from "../../../src/metrics/definitions/service/unavailability.ts";
-import { Evaluation, simulateToPlannedSize } from "../../../src/runner/evaluation/evaluation.ts";
+import {
+  Evaluation,
+  plannedStagesOf,
+  simulateUntilRuleStops,
+} from "../../../src/runner/evaluation/evaluation.ts";
 import { chooseSampling } from "../../../src/runner/method.ts";
 import { initialRunSize } from "../../../src/runner/sizing/initial-size.ts";
 import { YEAR } from "../../../src/text/units.ts";
@@ -57,7 +61,10 @@ async function defaultRun(seed: string) {
   const accumulator = new RunAccumulator(summarizeModel(MODEL, sampling.runner.plan));
   const size = await initialRunSize(sampling, MODEL, controls);
   const runSize = { ...size, goal: { ...size.goal, maximum: 60 } };
-  await simulateToPlannedSize([new Evaluation(sampling, accumulator, seed, runSize)], controls);
+  await simulateUntilRuleStops(
+    plannedStagesOf([new Evaluation(sampling, accumulator, seed, runSize)], controls.confidence),
+    controls,
+  );
   return unavailabilitiesOfRun(accumulator, 0.95)[PAIR];
 }
 

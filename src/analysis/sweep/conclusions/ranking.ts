@@ -1,10 +1,9 @@
 /** Decides among the simulated designs of a sweep, with paired tests for ties. */
 
-import { YEAR } from "../../../text/units.ts";
 import { type TradeOff, tradeOffOf } from "../../study/decision/decide.ts";
-import { type Evidence, TOTAL_COST } from "../../study/decision/evidence.ts";
-import { siteOf } from "../../study/design-summary.ts";
-import { pairedDifferencesOf, rankedDesignsOf } from "../../study/studied-design.ts";
+import { TOTAL_COST } from "../../study/decision/evidence.ts";
+import { rankedDesignsOf } from "../../study/studied-design.ts";
+import { evidenceOf, type StudyResult } from "../../study/study-result.ts";
 import type { ValidatedSweep } from "../outcome.ts";
 import type { SimulatedDesign } from "../simulation/point-record.ts";
 import {
@@ -20,19 +19,12 @@ import {
 export class SweepRanker {
   readonly #input: Omit<RankingInput, "overloaded">;
 
-  constructor(
-    sweep: ValidatedSweep,
-    points: readonly SimulatedDesign[],
-    services: readonly string[],
-    confidence: number,
-  ) {
-    const sites = new Map<number, string>();
-    const [{ isScripted, observed }] = sweep.candidates;
-    const evidence: Evidence = {
-      differenceOf: pairedDifferencesOf(points, confidence),
-      siteOf: (design) => sites.getOrInsertComputed(design, () => siteOf(sweep.designOf(design).model)),
-      period: isScripted ? observed : YEAR,
-    };
+  constructor(sweep: ValidatedSweep, result: StudyResult<SimulatedDesign>, confidence: number) {
+    const {
+      designs: points,
+      study: { services },
+    } = result;
+    const evidence = evidenceOf(result, confidence);
     const designs = rankedDesignsOf(points)
       .filter(({ number }) => points[number].replications > 0)
       .map((design) => ({ ...design, values: points[design.number].values.map((value) => value?.text) }));

@@ -1,17 +1,17 @@
-/** Sends the designs of a sweep through the evaluation pipeline. */
+/** The study of a sweep, whose designs share plans by their structure, and stop alone or by a selection. */
 
 import { summarizeModel } from "../../../metrics/accumulators/run-accumulator.ts";
 import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import { parameterUncertaintyOf } from "../../../model/uncertainty/uncertain-parameters.ts";
 import { type ResumableJob, type Shard, shardRange } from "../../../runner/checkpoints/job.ts";
+import { Evaluation, type EvaluationControls, forEachDesign } from "../../../runner/evaluation/evaluation.ts";
 import {
-  Evaluation,
-  type EvaluationControls,
-  forEachDesign,
-  type Stage,
-  simulateToPlannedSize,
-  simulateUntilRuleStops,
-} from "../../../runner/evaluation/evaluation.ts";
+  type DesignGroup,
+  type StoppingRule,
+  type Study,
+  simulateStudy,
+  toPlannedSize,
+} from "../../../runner/evaluation/study.ts";
 import { unlessAborted } from "../../../runner/pool/in-order.ts";
 import { deliverReplicationsInOrder } from "../../../runner/pool/replicate.ts";
 import type { ReplicationPool } from "../../../runner/pool/replication-pool.ts";
@@ -20,20 +20,9 @@ import { PARAMETER_SAMPLE_HALF_COUNT } from "../../../statistics/uncertainty/par
 import { groupByKey } from "../../../text/format/grouped.ts";
 import type { DesignOverload } from "../../../warnings/overload/overload.ts";
 import { findFirstOverload } from "../../../warnings/overload/overload.ts";
-import { decideAmongCapable } from "../../study/capable-designs.ts";
 import { leadersOf } from "../../study/decision/decide.ts";
-import {
-  judgedServiceNames,
-  judgedServicesOfDesign,
-  reportedServiceNames,
-  reportedServicesOfDesign,
-} from "../../study/design-summary.ts";
-import {
-  costSamplesOf,
-  serviceSamplesOf,
-  sideEffectSamplesOf,
-} from "../../study/differences/design-samples.ts";
-import { unsharedPricedServices } from "../../study/differences/shared-prices.ts";
+import { StudyDesigns } from "../../study/study-designs.ts";
+import { decideAmongCapable, type StudyResult } from "../../study/study-result.ts";
 import { SweepRanker } from "../conclusions/ranking.ts";
 import { listsEveryDesign } from "../conclusions/recommendation.ts";
 import type { OverloadsByDesign, RequestedSweepOptions, SweepOutcome, ValidatedSweep } from "../outcome.ts";
@@ -57,7 +46,7 @@ import { SweepProgress } from "./progress.ts";
 /** The default maximum number of replications per design for `--select`. */
 const SELECTED_MAX = 10_000;
 
-const PAIRED_METRICS = ["downtime_per_year", "outages_per_year"] as const;
+type SweepEvaluation = Evaluation<DesignAccumulator>;
 
 interface EvaluatedSweep {
   readonly results: readonly SweepDesignResult[];
@@ -67,14 +56,12 @@ interface EvaluatedSweep {
 }
 
 export class SweepEvaluator {
-  readonly services: readonly string[];
-  readonly #unshared: readonly string[];
+  readonly study: StudyDesigns;
   /** The number of designs whose replications were all saved by an earlier command. */
   reused = 0;
   /** The number of replications that were read instead of simulated. */
   kept = 0;
   events = 0;
-  readonly #judged: readonly string[];
   readonly #sweep: ValidatedSweep;
   readonly #job: ResumableJob;
   readonly #options: RequestedSweepOptions & EvaluationControls & { readonly isUncertain: boolean };
@@ -90,9 +77,7 @@ export class SweepEvaluator {
     options: RequestedSweepOptions,
   ) {
     const progress = new SweepProgress(sweep.candidates.length, options);
-    this.services = reportedServiceNames(sweep.candidates);
-    this.#unshared = unsharedPricedServices(sweep.candidates.map(({ services }) => services));
-    this.#judged = judgedServiceNames(sweep.candidates);
+    this.study = new StudyDesigns(sweep.candidates);
     this.#sweep = sweep;
     this.#job = job;
     this.#options = { ...options, isUncertain: sweep.candidates.some(({ unknowns }) => unknowns) };
@@ -110,6 +95,7 @@ export class SweepEvaluator {
   async evaluateAll(): Promise<EvaluatedSweep> {
     const { design: matrix, structures } = this.#sweep;
     const { earlierOfDesigns, earlierReplications = 0 } = this.#job;
+    const { confidence, precision } = this.#options;
     const isListed = listsEveryDesign(matrix.method.kind);
     const results = structures.map(() => EMPTY_SWEEP_DESIGN_RESULT);
     const firstStages = new Set<number>();
@@ -118,24 +104,32 @@ export class SweepEvaluator {
       ([, [first]]) => first,
     );
     const order = new Set([...(isListed ? leaders : []), ...structures.keys()]);
-    await forEachDesign([...order], this.#options, async (point) => {
+    const started = new Map<number, { design: SweepDesign; first: number }>();
+    const evaluationOf = async (point: number): Promise<SweepEvaluation | undefined> => {
       const design = this.#preparer.compile(point);
       this.#checks.begin(design);
       const evaluation = await this.#evaluationOf(design);
-      if (evaluation === undefined) return;
-      const first = Math.max(
-        firstStageSize(evaluation.sampling, this.#options),
-        this.#options.precision ? earlierReplications : 0,
-      );
+      if (evaluation === undefined) return undefined;
+      const { sampling } = evaluation;
+      const first = Math.max(firstStageSize(sampling, this.#options), precision ? earlierReplications : 0);
       firstStages.add(first);
-      evaluation.runSize = studyRunSize(evaluation.sampling, design.model, first, {
-        ...this.#options,
-        decidesVerdicts: isListed,
-      });
-      const onBatch = (count: number): void =>
-        this.#progress.add(point, count, evaluation.runSize?.replications ?? 0, evaluation);
-      await simulateToPlannedSize([evaluation], { ...this.#options, onBatch }, earlierOfDesigns[point]);
-      if (evaluation.replications > 0) results[point] = await this.#finish(design, evaluation, first);
+      started.set(point, { design, first });
+      const sizing = { ...this.#options, decidesVerdicts: isListed };
+      evaluation.runSize = studyRunSize(sampling, design.model, first, sizing);
+      return evaluation;
+    };
+    const finish = async ({ designs: [point], evaluations }: DesignGroup<SweepEvaluation>): Promise<void> => {
+      const evaluation = evaluations.get(point);
+      const own = started.get(point);
+      started.delete(point);
+      if (own && evaluation?.replications)
+        results[point] = await this.#finish(own.design, evaluation, own.first);
+    };
+    await this.#simulate({
+      groups: [...order].map((point) => [point]),
+      evaluationOf,
+      stoppingRule: toPlannedSize(confidence, (point) => earlierOfDesigns[point]),
+      finish,
     });
     const replications =
       firstStages.size > 0 ? Math.min(...firstStages) : firstStageSize(undefined, this.#options);
@@ -150,35 +144,40 @@ export class SweepEvaluator {
     const { signal, confidence, replications = SELECTED_MAX, select } = this.#options;
     const { candidates } = this.#sweep;
     const designs = candidates.map((_, point) => this.#preparer.compile(point));
-    const evaluations: (Evaluation<DesignAccumulator> | undefined)[] = [];
     const observations = candidates.map((): DesignObservations => NO_OBSERVATIONS);
     const selector = createDesignSelector(
-      { services: this.#judged, eligible, candidates, observations },
+      { services: this.study.judged, eligible, candidates, observations },
       { confidence, maximum: replications, indifference: select?.indifference },
     );
     for (const design of designs) this.#checks.begin(design);
-    let stage = new Map<Evaluation, number>();
-    const next = async (): Promise<Stage> => {
-      if (stage.size > 0) selector.update();
-      const wanted = selector.wanted();
-      await forEachDesign(wanted, this.#options, async ({ design: point }) => {
-        evaluations[point] ??= await this.#evaluationOf(designs[point]);
-        observations[point] = evaluations[point]?.accumulator ?? NO_OBSERVATIONS;
-      });
-      stage = new Map();
-      for (const { design: point, count } of signal?.aborted ? [] : wanted) {
-        const evaluation = evaluations[point];
-        if (evaluation !== undefined) stage.set(evaluation, evaluation.replications + count);
-      }
-      return stage;
+    const stoppingRule: StoppingRule<SweepEvaluation> = (group) => {
+      let stage = new Map<Evaluation, number>();
+      return async () => {
+        if (stage.size > 0) selector.update();
+        const wanted = selector.wanted();
+        await forEachDesign(wanted, this.#options, async ({ design: point }) => {
+          observations[point] = (await group.open(point))?.accumulator ?? NO_OBSERVATIONS;
+        });
+        stage = new Map();
+        for (const { design: point, count } of signal?.aborted ? [] : wanted) {
+          const evaluation = group.evaluations.get(point);
+          if (evaluation !== undefined) stage.set(evaluation, evaluation.replications + count);
+        }
+        return stage;
+      };
     };
-    const onBatch = (added: number, evaluation: Evaluation): void => {
-      const point = (evaluations as readonly unknown[]).indexOf(evaluation);
-      this.#progress.add(point, added, stage.get(evaluation) ?? 0, evaluation);
-    };
-    await simulateUntilRuleStops(next, { ...this.#options, onBatch });
-    const results = await Promise.all(designs.map((design, i) => this.#finish(design, evaluations[i])));
+    const [results] = await this.#simulate({
+      groups: [[...designs.keys()]],
+      evaluationOf: (point) => this.#evaluationOf(designs[point]),
+      stoppingRule,
+      finish: ({ evaluations }) =>
+        Promise.all(designs.map((design, point) => this.#finish(design, evaluations.get(point)))),
+    });
     return { results, replications, choice: undecidedIfUnseenFailuresMatter(selector.choice(), results) };
+  }
+
+  #simulate<Outcome>(study: Study<SweepEvaluation, Outcome>): Promise<Outcome[]> {
+    return simulateStudy({ ...study, onBatch: (...batch) => this.#progress.add(...batch) }, this.#options);
   }
 
   /** Returns the designs that cannot carry their load after a failure that they must survive. */
@@ -193,12 +192,18 @@ export class SweepEvaluator {
   ): Promise<Pick<SweepOutcome, "overloaded" | "recommendation" | "tradeOffs">> {
     const overloaded = await this.#overloadedAmongCheapest(points);
     if (points.every(({ replications }) => replications === 0)) return { overloaded, tradeOffs: [] };
-    const ranker = new SweepRanker(this.#sweep, points, this.services, this.#options.confidence);
+    const result: StudyResult<SimulatedDesign> = {
+      study: this.study,
+      designs: points,
+      modelOf: (point) => this.#sweep.designOf(point).model,
+      overloadOf: (point) => this.#sureOverloadOf(point),
+    };
+    const ranker = new SweepRanker(this.#sweep, result, this.#options.confidence);
     const recommendation = await decideAmongCapable(
+      result,
       {
         decide: (excluded) => ranker.recommend(excluded),
         leadersOf: ({ cases }) => cases.flatMap((each) => (each.designs.length > 1 ? leadersOf(each) : [])),
-        overloadOf: (point) => this.#sureOverloadOf(point),
         workers: this.#options.workers,
       },
       overloaded,
@@ -213,7 +218,7 @@ export class SweepEvaluator {
       this.#overloads.get(key) ??
       this.#overloadOf(point).then((overload) =>
         overload === undefined && this.#options.signal?.aborted
-          ? findFirstOverload(this.#sweep.designOf(point).model, this.#serviceIndexesOf(point))
+          ? findFirstOverload(this.#sweep.designOf(point).model, this.study.judgedOf(point))
           : overload,
       );
     this.#overloads.set(key, found);
@@ -274,16 +279,12 @@ export class SweepEvaluator {
 
   #overloadOf(point: number): Promise<DesignOverload | undefined> {
     const { threads } = this.#preparer.compile(point);
-    return unlessAborted(threads.overload(this.#serviceIndexesOf(point)), this.#options.signal);
-  }
-
-  #serviceIndexesOf(point: number): number[] {
-    return judgedServicesOfDesign(this.#sweep.candidates[point], this.#judged).map(({ index }) => index);
+    return unlessAborted(threads.overload(this.study.judgedOf(point)), this.#options.signal);
   }
 
   async #finish(
     design: SweepDesign,
-    evaluation?: Evaluation<DesignAccumulator>,
+    evaluation?: SweepEvaluation,
     replications?: number,
   ): Promise<SweepDesignResult> {
     if (evaluation?.simulated === 0 && this.#job.checkpoints.wasSavedEarlier(design.point)) this.reused++;
@@ -294,20 +295,10 @@ export class SweepEvaluator {
     const result = await this.#checks.finish(design, evaluation, { replications, isUncertain });
     if (!evaluation?.replications) return result;
     const isListed = listsEveryDesign(this.#sweep.design.method.kind);
-    const metrics = isListed ? PAIRED_METRICS : (["downtime_per_year"] as const);
-    const { accumulator } = evaluation;
-    const services = reportedServicesOfDesign(this.#sweep.candidates[design.point], this.services);
-    return {
-      ...result,
-      samples: [
-        ...serviceSamplesOf(accumulator, services, metrics),
-        ...costSamplesOf(accumulator, this.#unshared),
-      ],
-      sideEffects: isListed ? sideEffectSamplesOf(accumulator, services) : [],
-    };
+    return { ...result, ...this.study.samplesOf(design.point, evaluation.accumulator, isListed) };
   }
 
-  async #evaluationOf(design: SweepDesign): Promise<Evaluation<DesignAccumulator> | undefined> {
+  async #evaluationOf(design: SweepDesign): Promise<SweepEvaluation | undefined> {
     const sampling = await this.#preparer.prepare(design);
     if (sampling === undefined) return undefined;
     const { threads } = design;
@@ -318,13 +309,13 @@ export class SweepEvaluator {
     if ((await unlessAborted(Promise.all(searches), this.#options.signal)) === undefined) return undefined;
     const accumulator = new DesignAccumulator({
       model: summarizeModel(design.model, sampling.runner.plan, sampling.prescanned),
-      watched: reportedServicesOfDesign(this.#sweep.candidates[design.point], this.services),
+      watched: this.study.reportedOf(design.point),
       leastReplications: Math.max(
         leastReplicationsOf(sampling, design.model),
         design.model.unknowns ? PARAMETER_SAMPLE_HALF_COUNT : 0,
       ),
-      judged: this.#serviceIndexesOf(design.point),
-      unshared: this.#unshared,
+      judged: this.study.judgedOf(design.point),
+      unshared: this.study.unshared,
       uncertainty: parameterUncertaintyOf(this.#options.seed, design.model),
     });
     return new Evaluation(sampling, accumulator, this.#options.seed);

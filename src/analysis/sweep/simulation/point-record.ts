@@ -173,7 +173,7 @@ export function checkpointedTablesOf(model: Model): Pick<CheckpointedDesign, "ta
   if (model.assumptions === undefined && model.assumedRecoveries === undefined) return { tables };
   return {
     tables: [...tables, CAUSAL_CHAINS_TABLE, INCIDENTS_TABLE],
-    thinned: resultStorageSpecFor(model, 0, false).thinned,
+    thinned: resultStorageSpecFor(model, false).thinned,
   };
 }
 
