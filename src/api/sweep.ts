@@ -158,13 +158,13 @@ export async function sweep(
   const outcome = await withOutputFolder(options.folder, (folder) =>
     runSweep(planned, { ...common, method, replications, precision, select, folder, signal, onProgress }),
   );
-  const rows = sweepStudyRows(planned.parameters, planned.inputs, outcome.points);
+  const rows = sweepStudyRows(planned.parameters, planned.inputs, outcome.designs);
   const data = sweepReportDataOf(outcome);
   return {
     designs: rows.designs.rows,
     metrics: [...rows.metrics],
     causes: [...rows.causes],
-    points: sweepRows(planned.parameters, outcome.points) as SweepRow[],
+    points: sweepRows(planned.parameters, outcome.designs) as SweepRow[],
     differences: outcome.differences,
     recommendation: outcome.recommendation,
     tradeOffs: outcome.tradeOffs,

@@ -68,7 +68,7 @@ function addRename(text: string, earlier: readonly string[][] = []): string[][] 
   return [...earlier, names];
 }
 
-const OUT = "results folder, with a subfolder for each variant (default: results/<names>-<seed>)";
+const OUT = "results folder, with a subfolder for each design (default: results/<names>-<seed>)";
 
 const HELP = `
 The first scenario is the baseline. All variants use common random numbers: a
@@ -104,7 +104,7 @@ export async function compareAndReport(
   options: RunArguments,
 ): Promise<void> {
   const interrupt = installInterruptHandlers(options);
-  const { readComparison, reuseOrRunComparison, hasAnyVariantResult } = await import(
+  const { readComparison, reuseOrRunComparison, hasAnyResult } = await import(
     "../analysis/compare/compare.ts"
   );
   const outcome = await withProgress(options.quiet, (show) =>
@@ -119,7 +119,7 @@ export async function compareAndReport(
   ).finally(interrupt.finish);
   if (shouldPrintResult(interrupt, options)) {
     process.stdout.write(await formatOutcome(outcome, folder, options));
-    if (options.report && hasAnyVariantResult(outcome))
+    if (options.report && hasAnyResult(outcome))
       await writeHtmlReports([folder], options.json ?? options.markdown ?? false, outcome.isReused);
   }
   if (outcome.omittedInputs) {
@@ -193,10 +193,9 @@ async function formatOutcome(
     const { compareJson } = await import("../report/json/compare.ts");
     return jsonText(compareJson(outcome, folder));
   }
-  const { hasAnyVariantResult } = await import("../analysis/compare/compare.ts");
+  const { hasAnyResult } = await import("../analysis/compare/compare.ts");
   const { interruptedRunDocument } = await import("../report/views/interrupted-run.ts");
-  if (!hasAnyVariantResult(outcome))
-    return renderForStdout(interruptedRunDocument("Comparison", folder), options);
+  if (!hasAnyResult(outcome)) return renderForStdout(interruptedRunDocument("Comparison", folder), options);
   const { severalRunsOutput } = await import("../report/views/compare/output.ts");
   const { comparisonAnswer } = await import("../report/views/compare/headline.ts");
   const { reuseLinesOfRuns } = await import("../report/views/reuse.ts");
@@ -211,7 +210,7 @@ async function formatOutcome(
   return renderForStdout(
     severalRunsOutput(
       several,
-      [...reuseLinesOfRuns("variants", finished), ...(options.report ? [] : [`Results: ${folder}`])],
+      [...reuseLinesOfRuns("designs", finished), ...(options.report ? [] : [`Results: ${folder}`])],
       options,
     ),
     options,

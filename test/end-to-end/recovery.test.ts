@@ -92,7 +92,9 @@ test("a comparison pairs the data lost, and qualifies a verdict on cost", async 
   );
   const { text } = await command("compare", scenario, "--method", "plain", "-n", "2000", "--no-report");
   expect(text).toMatch(/Service db loses [23]\S* s .*?more of its writes per year in s than in synchronous/);
-  expect(text).toMatch(/ s 10 s: not met [\d.]+ % synchronous 10 s: met below 0.15 %/);
+  expect(text).toMatch(
+    /RPO 10 s in 99 % of years s not met [\d.]+ % \(.*?\) synchronous met none seen \(below 0.15 %\)/,
+  );
   const rows = await readRows(inFolder("out", DIFFERENCES_TABLE.file), DIFFERENCES_TABLE);
   const chance = rows.find(({ metric }) => metric === "chance_of_data_loss");
   expect(chance?.verdict).toBe("better");

@@ -105,7 +105,7 @@ test("a batch lists the budgets, and stores the measure of each verdict", async 
   writeScenario(inFolder("a.yaml"), site(`{${MONTHLY}, windows: 80%}`, "", RANDOM));
   writeScenario(inFolder("b.yaml"), site("{degraded: 20%}", "", RANDOM));
   const { stdout } = await quorate(["run", "a.yaml", "b.yaml", "-q", ...PLAIN, "--out", "both"], inFolder());
-  expect(stdout).toContain("per window");
+  expect(stdout).toMatch(/windows breached.*\n.*calendar 30-day windows\n +a +met +\d/);
   expect(await readRows(inFolder("both/verdicts.arrow"), SLO_VERDICTS_TABLE)).toMatchObject([
     { measure: "share_of_windows", target: 0.8, verdict: "met" },
     { measure: "share_not_degraded", target: 0.8, estimate: 1, verdict: "met" },

@@ -138,7 +138,7 @@ test.each([
 
 test.each([
   ["run a.yaml b.yaml", "scenarios", "metrics.arrow"],
-  ["compare a.yaml b.yaml", "variants", "differences.arrow"],
+  ["compare a.yaml b.yaml", "designs", "differences.arrow"],
   ["sweep a.yaml b.yaml", "designs", "metrics.arrow"],
 ])("%s keeps its replications when -n grows, and equals a fresh study", async (line, noun, table) => {
   const printed = async (options) => (await command(`${line} ${options}`)).stdout;

@@ -118,7 +118,7 @@ test("compare gives the change in cost, and the break-even price of a design", a
     /apart costs 4 kEUR more, and its break-even price \(.*?\) is (9.9\d?|10(.0)?) kEUR( \([^)]*\))?\. It pays off/,
   );
   expect(text).toMatch(/golden costs 40 kEUR more, and [^,]*\. It does not pay off/);
-  expect(text).toMatch(/golden 40 kEUR 45(.0)? kEUR[^+]*\+30(.0)? kEUR/);
+  expect(text).toMatch(/kEUR over 1 year .* golden 40 5.0 45.0 [^+]*\+30(.0)? kEUR/);
 });
 
 test("without a downtime cost, compare gives the break-even cost per hour, and --variant omits the other variants", async () => {

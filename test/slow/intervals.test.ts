@@ -4,7 +4,7 @@
  * fraction of the usual branches, which makes the test both harder and shorter.
  */
 import { expect, test } from "vitest";
-import { compareVariants } from "../../src/analysis/compare/comparison.ts";
+import { compareDesigns } from "../../src/analysis/compare/comparison.ts";
 import { scaleBranchPlan } from "../../src/engine/rare-events/branching/branch-plan.ts";
 import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../src/metrics/estimates/estimate.ts";
@@ -41,7 +41,7 @@ function intervalsOf(records: readonly RunAccumulator[]): Named[] {
         .map((row): Named => [`${i} ${name} without ${row.part}`, downtimeSavedIfNeverFailing(row)]),
     ]),
   );
-  const differences = compareVariants(records, 0.95).map(
+  const differences = compareDesigns(records, 0.95).map(
     (row): Named => [`difference of ${row.service} ${row.metric}`, row],
   );
   return [...perVariant, ...differences];

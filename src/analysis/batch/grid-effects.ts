@@ -18,7 +18,7 @@ import {
   sensitivityRow,
 } from "../sweep/conclusions/sensitivity.ts";
 import { sweepRandom } from "../sweep/designs/random.ts";
-import { replicationGroupOf } from "../sweep/simulation/point-record.ts";
+import { replicationGroupOf } from "../sweep/simulation/design-accumulator.ts";
 
 /** The maximum number of services whose sensitivity is measured. */
 const SERVICES_MAX = 4;

@@ -1,4 +1,4 @@
-/** Decides which variant of a comparison to build. */
+/** Decides which design of a comparison to build. */
 import { z } from "zod";
 import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
 import { estimateCost } from "../../metrics/estimates/estimate.ts";
@@ -19,19 +19,19 @@ import { decideAmongCapable, evidenceOf, type StudyResult } from "../study/study
 
 const NAMES = z.array(z.string()).readonly();
 
-/** The choice among variants that differ only in rebalancing. */
+/** The choice among designs that differ only in rebalancing. */
 const REBALANCING = z.object({
   variant: z.string(),
   among: NAMES,
-  /** The variants that serve the workload about as well as the best one. */
+  /** The designs that serve the workload about as well as the best one. */
   adequate: NAMES,
-  /** The variants that serve it materially and significantly worse. */
+  /** The designs that serve it materially and significantly worse. */
   worse: NAMES,
   /** False if a gentler setting looks inadequate, but the difference is not yet significant. */
   is_settled: z.boolean(),
 });
 
-/** The decision of a comparison. Its designs are the variants, numbered from 0. */
+/** The decision of a comparison. Its designs are numbered from 0. */
 export const RECOMMENDATION_SCHEMA = DECISION_SCHEMA.extend({
   criterion: z.enum(CRITERIA),
   /** The service whose downtime ranks designs of equal cost. */
@@ -45,22 +45,22 @@ export const RECOMMENDATION_SCHEMA = DECISION_SCHEMA.extend({
 export type ComparisonRecommendation = z.infer<typeof RECOMMENDATION_SCHEMA>;
 export type RebalancingRecommendation = z.infer<typeof REBALANCING>;
 
-export interface SimulatedVariant {
+export interface ComparedDesign {
   readonly model: Model;
   readonly result: Result;
   readonly accumulator: RunAccumulator;
   readonly overloadOf: (services: readonly number[]) => Promise<DesignOverload | undefined>;
 }
 
-/** Returns undefined unless there are several variants, which all have one service in common. */
-export async function recommendVariant(
-  variants: readonly SimulatedVariant[],
+/** Returns undefined unless there are several designs, which all have one service in common. */
+export async function recommendDesign(
+  variants: readonly ComparedDesign[],
   { confidence, workers }: { readonly confidence: number; readonly workers: number },
 ): Promise<ComparisonRecommendation | undefined> {
   const result = studyResultOf(variants, confidence);
   const { services } = result.study;
   if (variants.length < 2 || services.length === 0) return undefined;
-  const choice = new VariantChoice(
+  const choice = new ComparisonChoice(
     rankedDesignsOf(result.designs),
     variants.map(({ model }) => model.name),
     services.length,
@@ -79,14 +79,14 @@ export async function recommendVariant(
   return { ...recommendation, overloaded: reasons.sort((a, b) => a.design - b.design) };
 }
 
-function studyResultOf(variants: readonly SimulatedVariant[], confidence: number): StudyResult {
+function studyResultOf(variants: readonly ComparedDesign[], confidence: number): StudyResult {
   const study = new StudyDesigns(variants.map(({ model }) => summarizeDesign(model)));
   const designs = variants.map(
     ({ result, accumulator }, number): StudiedDesign => ({
       ...result,
       ...study.samplesOf(number, accumulator),
       number,
-      candidate: study.summaries[number],
+      summary: study.summaries[number],
       services: study.reportedOf(number).map(({ index }) => result.services[index]),
       downtimeCost: estimateCost(withoutPricesOf(accumulator, study.unshared), confidence)
         .cost_downtime_period,
@@ -101,7 +101,7 @@ function studyResultOf(variants: readonly SimulatedVariant[], confidence: number
   };
 }
 
-export class VariantChoice {
+export class ComparisonChoice {
   readonly #designs: readonly RankedDesign[];
   readonly #names: readonly string[];
   readonly #rule: RankingRule;

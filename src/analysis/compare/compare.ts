@@ -1,5 +1,5 @@
 /**
- * Implements `quorate compare`: runs each variant with common random numbers, stores it in a separate folder,
+ * Implements `quorate compare`: runs each design with common random numbers, stores it in a separate folder,
  * and computes the paired differences.
  */
 
@@ -29,21 +29,21 @@ import { DIFFERENCES_TABLE } from "../../tables/tables.ts";
 import { designsOfScenarios } from "../study/designs-table.ts";
 import type { Difference } from "../study/differences/difference.ts";
 import { writeStudyTables } from "../study/tables.ts";
-import { type ComparisonRecommendation, recommendVariant } from "./choice.ts";
-import { compareVariants, servicesWithUnseenFailures } from "./comparison.ts";
+import { type ComparisonRecommendation, recommendDesign } from "./choice.ts";
+import { compareDesigns, servicesWithUnseenFailures } from "./comparison.ts";
 import { readRecommendation } from "./stored-choice.ts";
 
 export interface ComparisonSetup extends MultiRunOptions {
-  /** For each service that a variant renamed, maps the new name to the name in the baseline. */
+  /** For each service that a design renamed, maps the new name to the name in the baseline. */
   readonly formerNames?: ReadonlyMap<string, string>;
-  /** Set if the variants are versions of one design, between which there is nothing to choose. */
+  /** Set if the designs are versions of one scenario, between which there is nothing to choose. */
   readonly areVersions?: true;
 }
 
 export interface CompareOutcome {
-  /** The result of each variant, in input order. Some are missing if the comparison was interrupted. */
+  /** The result of each design, in input order. Some are missing if the comparison was interrupted. */
   readonly runs: readonly Result[];
-  /** The names of the variants that were not run because of an interruption. */
+  /** The names of the designs that were not run because of an interruption. */
   readonly notRun: readonly string[];
   readonly differences: readonly Difference[];
   readonly recommendation?: ComparisonRecommendation;
@@ -52,7 +52,7 @@ export interface CompareOutcome {
   readonly replaced: boolean;
   /** Set if the results folder held this comparison, so that nothing was simulated. */
   readonly isReused?: true;
-  /** The number of inputs that differ between the variants but are left out of designs.arrow. */
+  /** The number of inputs that differ between the designs but are left out of designs.arrow. */
   readonly omittedInputs?: number;
 }
 
@@ -63,7 +63,7 @@ export async function reuseOrRunComparison(
 ): Promise<CompareOutcome> {
   const { folder } = options;
   if (folder === undefined || !holdsRequestedResult(folder, buildStoredRequest("compare", variants, options)))
-    return runVariantComparison(variants, options);
+    return runComparison(variants, options);
   const names = variants.map(({ model }) => variantFolderName(model.name));
   prepareResultsFolder(folder, { command: "compare", variants: names, overwrite: options.overwrite });
   return readComparison(variants, folder);
@@ -94,16 +94,16 @@ export async function readComparison(
 }
 
 /**
- * Runs the variants with the same seed and replications (common random numbers) and compares every pair. The
- * first variant is the baseline. All variants run as many replications as the most demanding one needs for
+ * Runs the designs with the same seed and replications (common random numbers) and compares every pair. The
+ * first design is the baseline. All designs run as many replications as the most demanding one needs for
  * the requested precision. Rejects with the same errors as a single run.
  */
-export function runVariantComparison(
+export function runComparison(
   variants: readonly CompiledScenario[],
   options: ComparisonSetup,
 ): Promise<CompareOutcome> {
   return simulateRuns("compare", variants, options, async ({ runs, job, folder }) => {
-    // An interrupted comparison ends before the first variant that has no replications.
+    // An interrupted comparison ends before the first design that has no replications.
     const started = runs.filter((_, i) => runs.slice(0, i + 1).every(({ replications }) => replications > 0));
     for (const run of runs.slice(started.length)) run.abort();
     const models = variants.map(({ model }) => model);
@@ -120,7 +120,7 @@ export function runVariantComparison(
     const recommendation =
       options.areVersions || interrupted || simulated.length === 0
         ? undefined
-        : await recommendVariant(simulated, options);
+        : await recommendDesign(simulated, options);
     const outcome: CompareOutcome = {
       runs: finished.map(({ result }) => result),
       notRun: variants.slice(finished.length).map(({ model }) => model.name),
@@ -129,7 +129,7 @@ export function runVariantComparison(
       interrupted,
       replaced: job?.replaces ?? false,
     };
-    if (folder !== undefined && hasAnyVariantResult(outcome)) {
+    if (folder !== undefined && hasAnyResult(outcome)) {
       removeEmptyFolders(...variants.map(({ model }) => join(folder, variantFolderName(model.name))));
       const omittedInputs = await writeComparison(outcome, variants, folder, options);
       job?.publish();
@@ -139,8 +139,8 @@ export function runVariantComparison(
   });
 }
 
-/** Returns whether any variant finished a replication. If none did, nothing is written. */
-export function hasAnyVariantResult({ runs }: Pick<CompareOutcome, "runs">): boolean {
+/** Returns whether any design finished a replication. If none did, nothing is written. */
+export function hasAnyResult({ runs }: Pick<CompareOutcome, "runs">): boolean {
   return runs.some(({ run }) => run.replications.finished > 0);
 }
 
@@ -150,10 +150,10 @@ function differencesOf(
   { seed, confidence, formerNames }: ComparisonSetup,
 ): Difference[] {
   const records = runs.map(({ accumulator }) => accumulator);
-  return compareVariants(records, confidence, parameterUncertaintyOf(seed, ...models), models, formerNames);
+  return compareDesigns(records, confidence, parameterUncertaintyOf(seed, ...models), models, formerNames);
 }
 
-/** Returns the number of replications that every variant finished. */
+/** Returns the number of replications that every design finished. */
 function leastFinished(runs: readonly Result[]): number {
   return runs.length === 0 ? 0 : Math.min(...runs.map(({ run }) => run.replications.finished));
 }

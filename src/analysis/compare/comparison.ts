@@ -1,5 +1,5 @@
 /**
- * Computes paired differences between variants that ran with common random numbers. The results are the rows
+ * Computes paired differences between designs that ran with common random numbers. The results are the rows
  * of differences.arrow.
  */
 
@@ -32,15 +32,15 @@ import { differenceOfSamples, replicationPairingOf } from "../study/differences/
 import { differenceRows, type Pairing, withoutUnseen } from "../study/differences/rows.ts";
 import { unsharedPricedServices } from "../study/differences/shared-prices.ts";
 import { unseenFailureBounds } from "../study/differences/unseen-differences.ts";
-import { type VariantModelDifferences, variantModelDifferences } from "./variant-changes.ts";
+import { type ModelDifferences, modelDifferences } from "./design-changes.ts";
 
 /**
- * Compares every pair of variants, the later against the earlier, for each service that both have. For one
+ * Compares every pair of designs, the later against the earlier, for each service that both have. For one
  * service and metric, the confidence intervals of all pairs hold simultaneously at the level `confidence`.
- * The variants' `models` determine whether infrastructure downtime and rebalancing are compared too.
- * `formerNames` maps the renamed services of the last variant to their old names.
+ * The designs' `models` determine whether infrastructure downtime and rebalancing are compared too.
+ * `formerNames` maps the renamed services of the last design to their old names.
  */
-export function compareVariants(
+export function compareDesigns(
   variants: readonly RunAccumulator[],
   confidence: number,
   uncertainty = NO_PARAMETER_UNCERTAINTY,
@@ -53,7 +53,7 @@ export function compareVariants(
     differenceOf: (earlier, later, comparisons) =>
       differenceOfSamples(earlier.quantity, earlier, later, { confidence, uncertainty }, comparisons),
   };
-  const changes = variantModelDifferences(models);
+  const changes = modelDifferences(models);
   const compared = formerNames
     ? (variants.at(-1)?.model.services ?? []).map(({ name }) => name)
     : [...new Set(variants.flatMap(({ model }) => model.services.map(({ name }) => name)))];
@@ -100,7 +100,7 @@ function orderChance(
   return order.chance(better, worse);
 }
 
-/** Returns the samples of a service in the variants that simulate its data loss, if any of them lost data. */
+/** Returns the samples of a service in the designs that simulate its data loss, if any of them lost data. */
 function lossSamples(variants: readonly RunAccumulator[], names: ServiceNames): DesignSample[] {
   const found = variantsWith(variants, names);
   if (!found.some(({ run, index }) => Number(run.services[index].losses?.largest) > 0)) return [];
@@ -117,15 +117,15 @@ function variantsWith(
 }
 
 /**
- * Compares one service across the variants that have it. Three metrics are conditional:
+ * Compares one service across the designs that have it. Three metrics are conditional:
  * - Degraded time is compared only if any occurred.
- * - Infrastructure downtime is compared only if software downtime is material and the same in all variants.
- * - The chance of a breach is compared only if all variants have the same first windowed SLO.
+ * - Infrastructure downtime is compared only if software downtime is material and the same in all designs.
+ * - The chance of a breach is compared only if all designs have the same first windowed SLO.
  */
 function serviceDifferences(
   variants: readonly RunAccumulator[],
   names: ServiceNames,
-  changes: VariantModelDifferences,
+  changes: ModelDifferences,
   pairing: Pairing,
 ): Record<"downtime" | "outages" | "infrastructure" | "degraded" | "breaches", Difference[]> {
   const [service] = names;
@@ -166,7 +166,7 @@ function serviceDifferences(
 /**
  * Returns whether the difference in `infrastructure` downtime accounts for the difference in `total`
  * downtime. The two can disagree if a design changes how long identical software faults last, for example
- * through slower restarts. `downtime` is the service's lowest downtime in any variant, in seconds per year.
+ * through slower restarts. `downtime` is the service's lowest downtime in any design, in seconds per year.
  */
 function explains(infrastructure: Difference, total: Difference, downtime: number): boolean {
   const verdicts = [infrastructure.verdict, total.verdict];
@@ -176,12 +176,12 @@ function explains(infrastructure: Difference, total: Difference, downtime: numbe
 }
 
 /**
- * Compares the migrations of variants that rebalance differently. Unmet CPU demand is compared only between
- * variants that differ in nothing else, because other changes could also affect it.
+ * Compares the migrations of designs that rebalance differently. Unmet CPU demand is compared only between
+ * designs that differ in nothing else, because other changes could also affect it.
  */
 function rebalancingDifferences(
   variants: readonly RunAccumulator[],
-  changes: VariantModelDifferences,
+  changes: ModelDifferences,
   pairing: Pairing,
 ): Difference[] {
   if (!changes.changesRebalancing) return [];
@@ -195,7 +195,7 @@ function rebalancingDifferences(
   );
 }
 
-/** Returns the total costs, including downtime, of the variants that put a price on downtime. */
+/** Returns the total costs, including downtime, of the designs that put a price on downtime. */
 function totalCostSamples(variants: readonly RunAccumulator[]): DesignSample[] {
   const unshared = unsharedPricedServices(
     variants.map(({ model }) =>

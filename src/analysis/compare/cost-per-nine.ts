@@ -53,7 +53,7 @@ export function costsPerNineOverCheapest(
 }
 
 function pricedService({ run: { cost }, services }: Pick<Result, "run" | "services">, name: string) {
-  const service = services.find((candidate) => candidate.name === name);
+  const service = services.find((summary) => summary.name === name);
   if (service === undefined || cost === undefined || cost.items.length === 0) return undefined;
   return { cost: cost.total, unit: `${cost.currency} ${cost.period_s}`, nines: service.metrics.nines };
 }

@@ -7,7 +7,7 @@ import { RUN_MANIFEST_FILE } from "../../storage/run-folder.ts";
 import type { Evidence } from "../study/decision/evidence.ts";
 import type { Difference } from "../study/differences/difference.ts";
 import { rankedDesignsOf, type StudiedDesign } from "../study/studied-design.ts";
-import { type ComparisonRecommendation, RECOMMENDATION_SCHEMA, VariantChoice } from "./choice.ts";
+import { ComparisonChoice, type ComparisonRecommendation, RECOMMENDATION_SCHEMA } from "./choice.ts";
 
 const MANIFEST = z.object({
   recommendation: RECOMMENDATION_SCHEMA.optional(),
@@ -48,7 +48,7 @@ function recommendationFromDifferences(
     return {
       ...result,
       number,
-      candidate: {
+      summary: {
         cost: total ? { total } : undefined,
         isScripted: run.happened !== undefined,
         instances: 1,
@@ -60,7 +60,7 @@ function recommendationFromDifferences(
     };
   });
   const evidence = evidenceOf(names, differences);
-  return new VariantChoice(rankedDesignsOf(designs), names, reported.length, evidence).without(new Set());
+  return new ComparisonChoice(rankedDesignsOf(designs), names, reported.length, evidence).without(new Set());
 }
 
 function evidenceOf(names: readonly string[], differences: readonly Difference[]): Evidence {
@@ -78,7 +78,7 @@ function evidenceOf(names: readonly string[], differences: readonly Difference[]
       const { estimate, lower, upper, verdict } = row;
       return { estimate: -estimate, lower: -upper, upper: -lower, verdict: OPPOSITES[verdict] ?? verdict };
     },
-    // Unmet CPU is compared only between variants that differ in nothing but rebalancing.
+    // Unmet CPU is compared only between designs that differ in nothing but rebalancing.
     siteOf: (design) =>
       differences.find(({ metric, variant }) => metric === "unmet_cpu_share" && variant === names[design])
         ?.than ?? names[design],

@@ -9,7 +9,7 @@ import { hasObjective, pickSloFields, type ServiceObjectives } from "../../model
 import type { UncertainParameter } from "../../model/uncertainty/uncertain-parameters.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 
-/** The services, SLOs and cost of one design point. */
+/** The services, SLOs and cost of one design. */
 export interface DesignSummary {
   readonly services: readonly (ServiceObjectives & {
     readonly name: string;
@@ -31,10 +31,10 @@ export interface DesignSummary {
   readonly costUnit?: { readonly currency: string; readonly period: number };
 }
 
-/** A service that the sweep reports on, as it appears in the model of one design point. */
+/** A service that the sweep reports on, as it appears in the model of one design. */
 export interface ReportedService extends ServiceObjectives {
   readonly name: string;
-  /** The index of the service in the model of the design point. */
+  /** The index of the service in the model of the design. */
   readonly index: number;
 }
 
@@ -60,36 +60,36 @@ export function summarizeDesign(model: Model): DesignSummary {
 }
 
 /** Returns the uncertain parameters of all designs, each with the first range that it has. */
-export function uncertainParametersOf(candidates: readonly DesignSummary[]): UncertainParameter[] {
-  const all = candidates.flatMap(({ unknowns = [] }) => unknowns);
+export function uncertainParametersOf(summaries: readonly DesignSummary[]): UncertainParameter[] {
+  const all = summaries.flatMap(({ unknowns = [] }) => unknowns);
   return groupByKey(all, ({ name }) => name).map(([, [first]]) => first);
 }
 
 /**
- * Returns the names of the services by which designs qualify: those that exist at every design point and have
- * an SLO at one or more. If none has an SLO, it returns all services that exist at every design point.
+ * Returns the names of the services by which designs qualify: those that exist at every design and have
+ * an SLO at one or more. If none has an SLO, it returns all services that exist at every design.
  */
-export function judgedServiceNames(candidates: readonly DesignSummary[]): string[] {
-  const everywhere = candidates[0].services
+export function judgedServiceNames(summaries: readonly DesignSummary[]): string[] {
+  const everywhere = summaries[0].services
     .map(({ name }) => name)
-    .filter((name) => candidates.every(({ services }) => services.some((other) => other.name === name)));
+    .filter((name) => summaries.every(({ services }) => services.some((other) => other.name === name)));
   const isWanted = (name: string) =>
-    candidates.some(({ services }) => services.some((other) => other.name === name && hasObjective(other)));
+    summaries.some(({ services }) => services.some((other) => other.name === name && hasObjective(other)));
   const wanted = everywhere.filter(isWanted);
   return wanted.length > 0 ? wanted : everywhere;
 }
 
 /** Returns the judged services, followed by the others that every design has and that have a price in any. */
-export function reportedServiceNames(candidates: readonly DesignSummary[]): string[] {
+export function reportedServiceNames(summaries: readonly DesignSummary[]): string[] {
   const priced = new Set(
-    candidates.flatMap(({ services }) => services.flatMap(({ name, isPriced }) => (isPriced ? name : []))),
+    summaries.flatMap(({ services }) => services.flatMap(({ name, isPriced }) => (isPriced ? name : []))),
   );
   const isEverywhere = (name: string): boolean =>
-    candidates.every(({ services }) => services.some((other) => other.name === name));
-  return [...new Set([...judgedServiceNames(candidates), ...[...priced].filter(isEverywhere)])];
+    summaries.every(({ services }) => services.some((other) => other.name === name));
+  return [...new Set([...judgedServiceNames(summaries), ...[...priced].filter(isEverywhere)])];
 }
 
-/** Returns the services `names` of one design point, followed by its others that have an SLO or a price. */
+/** Returns the services `names` of one design, followed by its others that have an SLO or a price. */
 export function reportedServicesOfDesign(
   { services }: DesignSummary,
   names: readonly string[],
@@ -108,7 +108,7 @@ export function isLongRunAvailabilitySlo({ measure, budget }: Slo): boolean {
   return measure === "downtime" && budget === undefined;
 }
 
-/** Returns the services `names` of one design point, followed by its others that have an SLO. */
+/** Returns the services `names` of one design, followed by its others that have an SLO. */
 export function judgedServicesOfDesign(design: DesignSummary, names: readonly string[]): ReportedService[] {
   return reportedServicesOfDesign(design, names).filter((each, i) => i < names.length || hasObjective(each));
 }

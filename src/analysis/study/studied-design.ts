@@ -19,7 +19,7 @@ type StudiedService = ServiceEstimates & { readonly costOfDowntime?: Interval };
 /** The results of one design of a study. */
 export interface StudiedDesign extends Partial<Pick<RunEstimates, "platform" | "changes">> {
   readonly number: number;
-  readonly candidate: Pick<DesignSummary, "cost" | "isScripted" | "instances" | "rebalancing">;
+  readonly summary: Pick<DesignSummary, "cost" | "isScripted" | "instances" | "rebalancing">;
   /** The reported services, beginning with those that all designs have. */
   readonly services: readonly StudiedService[];
   /** The expected cost of downtime over the cost period, if it has a price. */
@@ -32,8 +32,8 @@ export interface StudiedDesign extends Partial<Pick<RunEstimates, "platform" | "
 
 /** Returns the total cost of each design, unless downtime has no price or only other designs list costs. */
 export function totalCostsOf(designs: readonly StudiedDesign[]): (Interval | undefined)[] {
-  const hasItems = designs.some(({ candidate }) => candidate.cost !== undefined);
-  return designs.map(({ candidate: { cost }, downtimeCost }) => {
+  const hasItems = designs.some(({ summary }) => summary.cost !== undefined);
+  return designs.map(({ summary: { cost }, downtimeCost }) => {
     if (downtimeCost === undefined || (hasItems && cost === undefined)) return undefined;
     const { estimate, lower, upper } = downtimeCost;
     const fixed = cost?.total ?? 0;
@@ -45,14 +45,14 @@ export function rankedDesignsOf(designs: readonly StudiedDesign[]): RankedDesign
   const totals = totalCostsOf(designs);
   return designs.map((design, i) => ({
     number: design.number,
-    cost: design.candidate.cost?.total,
+    cost: design.summary.cost?.total,
     // A drill does not say how often its faults occur, so its total cannot rank designs.
-    totalCost: design.candidate.isScripted ? undefined : totals[i],
+    totalCost: design.summary.isScripted ? undefined : totals[i],
     isLate: design.findings?.warnings.some(isUnkeptInterval),
     services: design.services.map(rankedServiceOf),
     figures: figuresOf(design),
-    instances: design.candidate.instances,
-    rebalancing: design.candidate.rebalancing,
+    instances: design.summary.instances,
+    rebalancing: design.summary.rebalancing,
   }));
 }
 

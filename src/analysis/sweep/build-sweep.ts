@@ -1,4 +1,4 @@
-/** Builds a sweep, and validates every design point before the first replication runs. */
+/** Builds a sweep, and validates every design before the first replication runs. */
 
 import { SWEEP_DESIGNS_MAX } from "../../runner/checkpoints/limits.ts";
 import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
@@ -10,7 +10,7 @@ import { judgedServiceNames } from "../study/design-summary.ts";
 import {
   createDesignMatrix,
   type DesignGenerationMethod,
-  type DesignPoint,
+  type DesignValues,
   designMatrixRowCount,
 } from "./designs/design.ts";
 import {
@@ -21,7 +21,7 @@ import {
   compileAndCheckDesigns,
   scenarioReaderOf,
   withoutBaselineValues,
-} from "./designs/points.ts";
+} from "./designs/design-scenarios.ts";
 import { sweepRandom } from "./designs/random.ts";
 import type { ValidatedSweep } from "./outcome.ts";
 import { isParameterRange, type SweepParameter } from "./parameters/parameter.ts";
@@ -33,7 +33,7 @@ import {
   withReferenceFirst,
 } from "./parameters/scenarios.ts";
 
-/** The maximum number of design points for `--select`, which keeps all of their models in memory at once. */
+/** The maximum number of designs for `--select`, which keeps all of their models in memory at once. */
 const SELECTED_FROM_MAX = 200;
 
 export interface SweepRequest {
@@ -43,7 +43,7 @@ export interface SweepRequest {
   readonly plan: DesignGenerationMethod;
   /** The text of the `--designs` file, whose parsed rows are in `points`. */
   readonly table?: string;
-  readonly points?: readonly DesignPoint[];
+  readonly points?: readonly DesignValues[];
   readonly labels?: readonly string[];
   readonly seed: string;
   /** Whether the sweep should pick the best of the parameter combinations that it simulates. */
@@ -54,7 +54,7 @@ export interface SweepRequest {
 
 /**
  * Builds a sweep of one or several scenarios. Throws a UsageError that describes an invalid request or lists
- * the design points that cannot be simulated.
+ * the designs that cannot be simulated.
  */
 export function buildSweep(given: readonly SweptScenario[], asked: SweepRequest): ValidatedSweep {
   if (asked.reference !== undefined && asked.selects)
@@ -77,9 +77,9 @@ export function buildSweep(given: readonly SweptScenario[], asked: SweepRequest)
   checkSize(request, parameters);
   const design = createDesignMatrix(plan, parameters, sweepRandom(request.seed, "design"), request.points);
   const scenarioOf = scenarioReaderOf(bases, parameters, design);
-  const { candidates, structures, inputs } = compileAndCheckDesigns(parameters, design, scenarioOf);
-  checkDesignsComparable(candidates, judgedServiceNames(candidates));
-  if (selects) checkNonzeroErrorBudgets(candidates);
+  const { summaries, structures, inputs } = compileAndCheckDesigns(parameters, design, scenarioOf);
+  checkDesignsComparable(summaries, judgedServiceNames(summaries));
+  if (selects) checkNonzeroErrorBudgets(summaries);
   const [{ horizon, warmUp }] = models;
   const translating = parameters.findIndex(({ paths }) => paths.includes(TRANSLATE_KEY));
   const stored = scenarios.map(({ resolved, file }, i) => describeScenarioForRun(resolved, models[i], file));
@@ -100,7 +100,7 @@ export function buildSweep(given: readonly SweptScenario[], asked: SweepRequest)
         : baselines[scenarioIndexOf(names, point)];
       return point.map((value, i) => value ?? kept[i]);
     }),
-    candidates,
+    summaries,
     structures,
     inputs,
     designOf: (point, changes) => {

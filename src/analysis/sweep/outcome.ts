@@ -14,11 +14,11 @@ import type { DesignSummary } from "../study/design-summary.ts";
 import type { Difference } from "../study/differences/difference.ts";
 import type { SweepRecommendation } from "./conclusions/recommendation.ts";
 import type { SensitivityRow } from "./conclusions/sensitivity.ts";
-import type { DesignMatrix, DesignPoint } from "./designs/design.ts";
+import type { DesignMatrix, DesignValues } from "./designs/design.ts";
 import type { DesignChanges } from "./designs/reference-designs.ts";
 import type { SweepParameter } from "./parameters/parameter.ts";
 import type { SweepSelectionResult } from "./selection/selector.ts";
-import type { SimulatedDesign } from "./simulation/point-record.ts";
+import type { SimulatedDesign } from "./simulation/design-accumulator.ts";
 
 /** One design of a sweep. */
 export interface CompiledDesign {
@@ -28,7 +28,7 @@ export interface CompiledDesign {
   readonly file: string;
 }
 
-/** A sweep in which the scenario of every design point has been validated. */
+/** A sweep in which the scenario of every design has been validated. */
 export interface ValidatedSweep {
   /** The files or variants from which the designs derive. The first is the baseline. */
   readonly scenarios: readonly RunScenario[];
@@ -38,26 +38,26 @@ export interface ValidatedSweep {
   readonly set: readonly string[];
   /** The text of the `--designs` file. */
   readonly table?: string;
-  /** The label of each design point, if that file has labels. */
+  /** The label of each design, if that file has labels. */
   readonly labels?: readonly string[];
   readonly parameters: readonly SweepParameter[];
   readonly design: DesignMatrix;
   /**
-   * The parameter values of each design point. A parameter that the point leaves unchanged has the scenario's
+   * The parameter values of each design. A parameter that the design leaves unchanged has the scenario's
    * own value.
    */
-  readonly values: readonly DesignPoint[];
-  /** The services, SLOs and cost of each design point. */
-  readonly candidates: readonly DesignSummary[];
-  /** The `modelStructureKey` of each design point. */
+  readonly values: readonly DesignValues[];
+  /** The services, SLOs and cost of each design. */
+  readonly summaries: readonly DesignSummary[];
+  /** The `modelStructureKey` of each design. */
   readonly structures: readonly string[];
-  /** The inputs whose effective values differ between the design points. */
+  /** The inputs whose effective values differ between the designs. */
   readonly inputs: readonly VaryingInput[];
   /**
-   * Reads and compiles a design point, or its scenario with other `changes`. The results are not kept,
+   * Reads and compiles a design, or its scenario with other `changes`. The results are not kept,
    * because they may not all fit in memory.
    */
-  readonly designOf: (point: number, changes?: DesignChanges) => CompiledDesign;
+  readonly designOf: (number: number, changes?: DesignChanges) => CompiledDesign;
   /** The horizon of the baseline scenario, in seconds. */
   readonly horizon: number;
   readonly warmUp: number;
@@ -68,8 +68,8 @@ export interface SweepRunOptions {
   /** The sampling method: importance sampling (the default) or plain Monte Carlo. */
   readonly method?: SamplingMethod;
   /**
-   * The number of replications per design point. If the `select` option is set, this is the maximum per
-   * design point.
+   * The number of replications per design. If the `select` option is set, this is the maximum per
+   * design.
    */
   readonly replications: number;
   /**
@@ -112,13 +112,13 @@ export type RequestedSweepOptions = Omit<SweepRunOptions, "replications"> & {
   readonly replications?: number;
 };
 
-/** The overload of each design point that lacks capacity, keyed by the number of the point. */
+/** The overload of each design that lacks capacity, keyed by the number of the design. */
 export type OverloadsByDesign = ReadonlyMap<number, DesignOverload>;
 
 export interface SweepOutcome {
   readonly sweep: ValidatedSweep;
   readonly options: SweepRunOptions;
-  readonly points: readonly SimulatedDesign[];
+  readonly designs: readonly SimulatedDesign[];
   /** The names of the reported services. */
   readonly services: readonly string[];
   readonly sensitivities: readonly SensitivityRow[];
@@ -127,7 +127,7 @@ export interface SweepOutcome {
   readonly choice?: SweepSelectionResult;
   readonly recommendation?: SweepRecommendation;
   readonly tradeOffs: readonly TradeOff[];
-  /** The design points that were ruled out for lack of capacity. */
+  /** The designs that were ruled out for lack of capacity. */
   readonly overloaded: OverloadsByDesign;
   readonly interrupted: boolean;
   /** Whether this sweep replaced an earlier run in the results folder. */
@@ -138,11 +138,14 @@ export interface SweepOutcome {
 }
 
 /**
- * Returns whether the sweep has a result to write: either some design point finished a replication, or all
- * points were ruled out as overloaded.
+ * Returns whether the sweep has a result to write: either some design finished a replication, or all
+ * designs were ruled out as overloaded.
  */
-export function hasSweepResult({ points, overloaded }: Pick<SweepOutcome, "points" | "overloaded">): boolean {
-  return points.some(({ replications }) => replications > 0) || overloaded.size === points.length;
+export function hasSweepResult({
+  designs,
+  overloaded,
+}: Pick<SweepOutcome, "designs" | "overloaded">): boolean {
+  return designs.some(({ replications }) => replications > 0) || overloaded.size === designs.length;
 }
 
 /** The performance figures of a sweep, which may differ between otherwise identical runs. */

@@ -1,4 +1,4 @@
-/** Implements `quorate sweep`: simulates many design points with common random numbers. */
+/** Implements `quorate sweep`: simulates many designs with common random numbers. */
 
 import { AnalysisStore } from "../../runner/checkpoints/analysis-store.ts";
 import type { ResumableJob, Shard } from "../../runner/checkpoints/job.ts";
@@ -22,11 +22,11 @@ import {
 import { sweepDifferences } from "./output/differences.ts";
 import { sweepManifest } from "./output/manifest.ts";
 import { scenarioFolders, writeScenarios, writeSweepTables } from "./output/store.ts";
+import type { SimulatedDesign } from "./simulation/design-accumulator.ts";
 import { SweepEvaluator } from "./simulation/evaluator.ts";
-import type { SimulatedDesign } from "./simulation/point-record.ts";
 
 /**
- * Simulates all design points and writes the results folder. The tables are byte-identical for any number of
+ * Simulates all designs and writes the results folder. The tables are byte-identical for any number of
  * workers. Rejects with a ResultsError if the folder cannot be used, and with a ReplicationError if a
  * replication fails.
  */
@@ -37,38 +37,38 @@ export async function runSweep(
   const start = performance.now();
   return withEvaluator(sweep, requested, async (evaluator, { job, pool, analyses }) => {
     const excluded: OverloadsByDesign = requested.select ? await evaluator.overloaded() : new Map();
-    const eligible = [...sweep.candidates.keys()].filter((point) => !excluded.has(point));
+    const eligible = [...sweep.summaries.keys()].filter((design) => !excluded.has(design));
     const { results, choice, ...size } = await (requested.select
       ? evaluator.select(eligible)
       : evaluator.evaluateAll());
     const options = { ...requested, ...size };
     const { services } = evaluator.study;
-    const points = results.map(
+    const designs = results.map(
       (result, number): SimulatedDesign => ({
         ...result,
         number,
         label: sweep.labels?.[number],
         values: sweep.values[number],
-        candidate: sweep.candidates[number],
+        summary: sweep.summaries[number],
       }),
     );
     const { overloaded, recommendation, tradeOffs } =
-      choice === undefined ? await evaluator.recommend(points) : { overloaded: excluded, tradeOffs: [] };
+      choice === undefined ? await evaluator.recommend(designs) : { overloaded: excluded, tradeOffs: [] };
     await pool.close();
     const differences = listsEveryDesign(sweep.design.method.kind)
-      ? sweepDifferences(points, options.confidence)
+      ? sweepDifferences(designs, options.confidence)
       : undefined;
-    const sensitivities = choice === undefined ? sensitivitiesOf(points, services, sweep, options) : [];
-    const isWritten = hasSweepResult({ points, overloaded });
+    const sensitivities = choice === undefined ? sensitivitiesOf(designs, services, sweep, options) : [];
+    const isWritten = hasSweepResult({ designs, overloaded });
     const folder = job.stage();
     const tables = isWritten
-      ? await writeSweepTables(sweep, { points, sensitivities, differences }, { ...options, folder })
+      ? await writeSweepTables(sweep, { designs, sensitivities, differences }, { ...options, folder })
       : {};
-    const replications = points.reduce((sum, point) => sum + point.replications, 0);
+    const replications = designs.reduce((sum, design) => sum + design.replications, 0);
     const outcome: SweepOutcome = {
       sweep,
       options,
-      points,
+      designs,
       services,
       sensitivities,
       differences,
@@ -91,7 +91,7 @@ export async function runSweep(
     if (!isWritten) return outcome;
     writeScenarios(folder, sweep.scenarios, options.version);
     if (!outcome.interrupted) {
-      job.keepReplications(points.map((point) => point.replications));
+      job.keepReplications(designs.map((design) => design.replications));
       analyses.writeTo(folder);
     }
     writeManifestAndChecksums(folder, sweepManifest(outcome));
@@ -131,7 +131,7 @@ function withEvaluator<T>(
     (resources) => {
       const job = resources.job as ResumableJob;
       const analyses = new AnalysisStore(requested.folder, requested.version);
-      const pool = resources.poolFor(sweep.candidates.length, analyses);
+      const pool = resources.poolFor(sweep.summaries.length, analyses);
       return work(new SweepEvaluator(sweep, pool, job, requested), { job, pool, analyses });
     },
   );
@@ -158,18 +158,18 @@ function requestOf(sweep: ValidatedSweep, requested: RequestedSweepOptions): Sto
 }
 
 function sensitivitiesOf(
-  points: readonly SimulatedDesign[],
+  designs: readonly SimulatedDesign[],
   services: readonly string[],
   { design, parameters }: ValidatedSweep,
   { replications, confidence, seed }: SweepRunOptions,
 ): SensitivityRow[] {
-  const isComplete = points.map((point) => point.replications >= replications);
+  const isComplete = designs.map((design) => design.replications >= replications);
   return services.flatMap((service) =>
     sensitivityOf(
       service,
       design,
       parameters,
-      points,
+      designs,
       isComplete,
       confidence,
       sweepRandom(seed, "bootstrap"),

@@ -2,11 +2,7 @@
  * Simulates two versions of a scenario. `import` uses this to compare an inventory with the previous one, and
  * `compare --against` uses it to compare a scenario with a Git revision.
  */
-import {
-  type CompareOutcome,
-  type ComparisonSetup,
-  runVariantComparison,
-} from "../../analysis/compare/compare.ts";
+import { type CompareOutcome, type ComparisonSetup, runComparison } from "../../analysis/compare/compare.ts";
 import type { ImportSnapshot } from "../../import/changes.ts";
 import type { RunScenario } from "../../runner/stored/described-scenario.ts";
 import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
@@ -30,7 +26,7 @@ export async function simulateScenarioVersions(
     }),
   );
   const outcome = await withProgress(controls.quiet, (show) =>
-    runVariantComparison(variants, {
+    runComparison(variants, {
       ...options,
       areVersions: true,
       signal: interrupt.signal,

@@ -3,7 +3,7 @@
  * design's results and each parameter's sensitivity.
  */
 
-import { costsDiffer, designVerdictOf } from "../../analysis/study/decision/design.ts";
+import { costsDiffer, designVerdictOf, numbersOf } from "../../analysis/study/decision/design.ts";
 import { rank, rankingRuleOf } from "../../analysis/study/decision/ranking.ts";
 import { isReferenceDesign } from "../../analysis/sweep/conclusions/recommendation.ts";
 import type { SweepReportData, SweepTableRows } from "../read/sweep.ts";
@@ -57,7 +57,10 @@ export function sweepConclusionJson(data: SweepReportData): SweepConclusionJson 
   };
 }
 
-/** Ranks the designs by their cost alone, even if downtime has a price or the sweep has conditions. */
+/**
+ * Ranks the designs by their cost alone, even if downtime has a price or the sweep has conditions. The first
+ * of equals wins.
+ */
 function cheapestDesignOf(data: SweepReportData): number | null {
   const { designs, run } = data;
   const cases = run.recommendation?.cases ?? [];
@@ -69,5 +72,7 @@ function cheapestDesignOf(data: SweepReportData): number | null {
     .filter((design) => !overloaded.has(design.number) && !isReferenceDesign(design, run.recommendation))
     .map((design) => ({ ...design, isLate: late.has(design.number) }));
   const rule = { ...rankingRuleOf([designs], run.services.length), criterion: "cost" } as const;
-  return rank(buildable, rule, { differenceOf: () => undefined }).leaders[0]?.number ?? null;
+  const tie = { estimate: 0, lower: 0, upper: 0, verdict: "undecided" } as const;
+  const { leaders } = rank(buildable, rule, { differenceOf: () => tie });
+  return leaders.length === 0 ? null : Math.min(...numbersOf(leaders));
 }

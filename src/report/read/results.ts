@@ -32,7 +32,7 @@ export async function readResultsForReport(folder: string): Promise<ReportableRe
     found.kind === "comparison"
       ? found.comparison.variants.map((variant) => verifiedVariantFolder(folder, variant.folder))
       : found.folders.map((name) => join(folder, name));
-  if (folders.length === 0) throw new ResultsError(`${folder}: no variant of this comparison was finished`);
+  if (folders.length === 0) throw new ResultsError(`${folder}: no design of this comparison was finished`);
   const runs: RunReportData[] = [];
   for (const runFolder of folders) runs.push(await readRunReportData(runFolder, readRunManifest(runFolder)));
   const differences =

@@ -14,7 +14,7 @@ import { sweepCauseRows, sweepMetricRows } from "../../analysis/sweep/output/stu
 import { asWrittenColumnName, sweepRows } from "../../analysis/sweep/output/tables.ts";
 import { designVariantName } from "../../analysis/sweep/parameters/names.ts";
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
-import type { Slo, SloMeasure } from "../../metrics/definitions/service/thresholds.ts";
+import type { SloMeasure } from "../../metrics/definitions/service/thresholds.ts";
 import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
 import { MetricLookup, type MetricRow } from "../../metrics/estimates/metric-rows.ts";
 import { readEarlierResult, type StoredRequest } from "../../runner/checkpoints/request.ts";
@@ -27,13 +27,14 @@ import { readJson } from "../../storage/read-json.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damagedFileError } from "../../storage/results-error.ts";
 import { RUN_MANIFEST_FILE, SWEEP_FILE } from "../../storage/run-folder.ts";
-import { kindOfStoredSlo, type StoredSloKind } from "../../storage/stored-phrases.ts";
+import { kindOfStoredSlo } from "../../storage/stored-phrases.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import type { ColumnDefinition, ColumnType } from "../../tables/table.ts";
 import { CAUSES_TABLE, METRICS_TABLE, SENSITIVITY_TABLE } from "../../tables/tables.ts";
 import type { Estimate } from "../../text/format/format.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
+import { type DesignSlo, overPeriod, type ServiceFigures } from "./design-service.ts";
 import { isStoredDrill, recommendationOfStoredSweep } from "./older-sweep.ts";
 
 export interface SweepReportData {
@@ -67,49 +68,13 @@ export interface DesignResult {
   readonly services: readonly DesignServiceResult[];
 }
 
-/** Downtime and degraded time are in seconds per year or, if all faults are scripted, per drill. */
-export interface DesignServiceResult {
-  readonly name: string;
-  readonly availability: Estimate;
-  readonly downtime: Estimate;
-  /** The cost of the downtime over the cost period, if it has a price. Stored since 0.9.0. */
-  readonly outageCost?: Estimate;
-  /** The expected degraded time. Undefined if there was none. */
-  readonly degraded: Estimate | undefined;
-  /**
-   * The 95th percentile of the recovery time, in seconds. Undefined if no service in any design of the sweep
-   * has simulated data loss, an RTO or an RPO.
-   */
-  readonly recoveryTime?: Estimate;
-  /** The chance of losing data in a year. Undefined if data loss is not simulated for the service. */
-  readonly lossChance?: Estimate;
-  /** The mean data loss, in seconds. Undefined if there was none. */
-  readonly meanLoss?: Estimate;
+export interface DesignServiceResult extends ServiceFigures {
   /** The downtime of each root cause, largest first. Empty if the release of the sweep stored no causes. */
   readonly causes: readonly { readonly cause: string; readonly downtime: number }[];
-  /** Set in a drill whose replications all have the same downtime. */
-  readonly isAgreed?: boolean;
-  /** The time to which downtimes refer, in seconds. */
-  readonly period: number;
   /** "may miss" or "may meet", if assumed values could reverse the verdict. */
   readonly qualifier?: string;
   /** The chance that a year stays within the error budget. */
   readonly goodYearChance?: number;
-  /** The SLO for mean availability, if the service has one. */
-  readonly target: number | undefined;
-  /** The verdict on all SLOs of the service, if it has any. */
-  readonly verdict: SloVerdict | undefined;
-  /** The details of each SLO. Empty if all SLOs of the sweep are targets for long-run availability. */
-  readonly slos: readonly DesignSlo[];
-}
-
-export interface DesignSlo extends Pick<Slo, "words" | "measure" | "limit"> {
-  readonly kind: StoredSloKind;
-  /** The estimated value of the SLO's `measure`, as a share that can be compared with `limit`. */
-  readonly value: Estimate | undefined;
-  readonly windowBreach: Estimate | undefined;
-  readonly yearBreach: Estimate | undefined;
-  readonly verdict: SloVerdict;
 }
 
 /** A sweep with the inputs that are needed to reproduce it. */
@@ -152,10 +117,10 @@ export function sweepReportDataOf(outcome: SweepOutcome): SweepReportData {
   const run = sweepManifest(outcome);
   const designs = designsOf(
     run,
-    sweepRows(outcome.sweep.parameters, outcome.points),
-    sweepCauseRows(outcome.points),
+    sweepRows(outcome.sweep.parameters, outcome.designs),
+    sweepCauseRows(outcome.designs),
   );
-  const metrics = designs.length > DETAILED_DESIGNS_MAX ? [] : [...sweepMetricRows(outcome.points)];
+  const metrics = designs.length > DETAILED_DESIGNS_MAX ? [] : [...sweepMetricRows(outcome.designs)];
   return {
     run,
     designs: withAgreement(run, designs, metrics),
@@ -177,7 +142,7 @@ function withAgreement(
     const lookup = new MetricLookup(byVariant.get(designVariantName(design)) ?? []);
     const services = design.services.map((service) => ({
       ...service,
-      isAgreed: isAgreed(lookup.find(service.name, "downtime_per_year")),
+      spread: isAgreed(lookup.find(service.name, "downtime_per_year")) ? ("none" as const) : undefined,
     }));
     return { ...design, services };
   });
@@ -189,8 +154,8 @@ export interface SweepTableRows {
   readonly sensitivity: readonly SensitivityRow[];
 }
 
-export function sweepTableRowsOf({ sweep, points, sensitivities }: SweepOutcome): SweepTableRows {
-  return { points: sweepRows(sweep.parameters, points), sensitivity: sensitivities };
+export function sweepTableRowsOf({ sweep, designs, sensitivities }: SweepOutcome): SweepTableRows {
+  return { points: sweepRows(sweep.parameters, designs), sensitivity: sensitivities };
 }
 
 export async function readSweepTableRows(folder: string): Promise<SweepTableRows> {
@@ -302,7 +267,7 @@ function designsOf(
     };
     const period = drill ? (finite(row.drill_s) ?? horizon_s - warm_up_s) : YEAR;
     design.services.push(
-      serviceOf(row, causesOf.get(`${designVariantName(design)} ${row.service}`) ?? [], period),
+      serviceOf(row, causesOf.get(`${designVariantName(design)} ${row.service}`) ?? [], period, drill),
     );
     designs.set(row.point, design);
   }
@@ -316,19 +281,15 @@ function sensitivitiesPerPeriod(
   if (!run.drill) return rows;
   const period = run.horizon_s - run.warm_up_s;
   return rows.map((row) =>
-    SHARE_MEASURES.includes(row.measure) ? row : { ...row, ...inPeriod(row, period) },
+    SHARE_MEASURES.includes(row.measure) ? row : { ...row, ...overPeriod(row, period) },
   );
-}
-
-function inPeriod({ estimate, lower, upper }: Estimate, period: number): Estimate {
-  const years = period / YEAR;
-  return { estimate: estimate * years, lower: lower * years, upper: upper * years };
 }
 
 function serviceOf(
   row: SweepRow,
   causes: readonly ServiceRootCauseRow[],
   period: number,
+  isDrill = false,
 ): DesignServiceResult {
   const degraded = optionalEstimate(row, "degraded_per_year_s");
   const slos: DesignSlo[] = [];
@@ -337,17 +298,20 @@ function serviceOf(
     name: String(row.service),
     availability: estimateOf(row, "availability"),
     period,
-    downtime: inPeriod(estimateOf(row, "downtime_per_year_s"), period),
-    degraded: degraded && inPeriod(degraded, period),
+    isDrill,
+    downtime: overPeriod(estimateOf(row, "downtime_per_year_s"), period),
+    degraded: degraded && overPeriod(degraded, period),
     causes: causes
       .map(({ cause, downtime_s_per_year }) => ({ cause, downtime: (downtime_s_per_year * period) / YEAR }))
       .filter(({ downtime }) => downtime > 0),
     outageCost: optionalEstimate(row, "cost_service_downtime_period"),
     qualifier: row.verdict_qualifier?.toString(),
     goodYearChance: finite(row.chance_of_meeting_objective),
-    recoveryTime: optionalEstimate(row, "outage_duration_p95_s"),
-    lossChance: optionalEstimate(row, "chance_of_data_loss"),
-    meanLoss: optionalEstimate(row, "data_loss_mean_s"),
+    recovery: {
+      p95: optionalEstimate(row, "outage_duration_p95_s"),
+      lossChance: optionalEstimate(row, "chance_of_data_loss"),
+      meanLoss: optionalEstimate(row, "data_loss_mean_s"),
+    },
     target: finite(row.objective),
     verdict: VERDICT_NAMES.find((name) => name === row.verdict),
     slos,

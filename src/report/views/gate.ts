@@ -22,7 +22,7 @@ import {
 import { caveatLines } from "./caveats.ts";
 import { baselineDifferenceCell } from "./compare/change.ts";
 import { costTable } from "./compare/costs.ts";
-import { type ComparedRuns, differencesInMetric, leadingMetric } from "./compare/variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric, leadingMetric } from "./compare/design-pairs.ts";
 import {
   downtimeCellOrUnderOneSecond,
   hasSloBelowDowntimeFloor,

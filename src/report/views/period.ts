@@ -1,11 +1,9 @@
 /** The period to which a result refers: a year, or the length of a drill, which is never scaled to a year. */
+
 import type { Result } from "../../metrics/estimates/result.ts";
-import { DEFAULT_PRECISION_GOAL } from "../../runner/precision.ts";
 import type { Estimate } from "../../text/format/estimate.ts";
-import { formatDuration } from "../../text/format/format.ts";
-import { DURATION_UNIT_SCALE, formatRoughInterval } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
-import type { Cell } from "../document/document.ts";
+import { overPeriod } from "../read/design-service.ts";
 
 /** A run or a sweep. */
 interface Stored {
@@ -34,20 +32,6 @@ export function perPeriod(result: Stored): string {
 }
 
 /** Converts a stored rate per year to the period of `result`. */
-export function inPeriod(result: Timed, { estimate, lower, upper }: Estimate): Estimate {
-  const years = periodOf(result) / YEAR;
-  return { estimate: estimate * years, lower: lower * years, upper: upper * years };
-}
-
-/**
- * Formats a time in a drill. It has an interval only if the replications differ enough to leave the mean
- * imprecise. `isAgreed` says that they all have the same value.
- */
-export function drillTimeCell(total: Estimate, isAgreed: boolean): Cell {
-  const { estimate, lower, upper } = total;
-  if (estimate === 0) return { estimate: "none", interval: "" };
-  const isPrecise = isAgreed || upper - lower <= 2 * DEFAULT_PRECISION_GOAL.precision * estimate;
-  return isPrecise
-    ? { estimate: formatDuration(estimate), interval: "" }
-    : formatRoughInterval(total, DURATION_UNIT_SCALE);
+export function inPeriod(result: Timed, perYear: Estimate): Estimate {
+  return overPeriod(perYear, periodOf(result));
 }

@@ -7,11 +7,9 @@ import { isPooled } from "../../metrics/definitions/service/copies.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/estimates/result.ts";
-import { isParameterUncertaintyDominant } from "../../metrics/estimates/verdict-reason.ts";
 import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
-import { isAgreed } from "../../statistics/qualifiers.ts";
 import { type Estimate, formatExactPercent } from "../../text/format/format.ts";
 import {
   DURATION_UNIT_SCALE,
@@ -32,7 +30,6 @@ import {
   hasSloBelowDowntimeFloor,
   isBelowDowntimeFloor,
 } from "./floor.ts";
-import { drillTimeCell } from "./period.ts";
 import { byImportance, importancesOf, isAlwaysShown, type ServiceImportance } from "./service-importance.ts";
 import { CHART_TONE_BY_VERDICT } from "./verdict.ts";
 
@@ -176,27 +173,6 @@ export function metricsOnlyFlagNote({ run }: Result): TextLine | undefined {
 
 export const SCRIPTED_FAULTS_NOTE =
   "Only scripted faults were injected, so this shows their impact, not their frequency.";
-
-/**
- * Formats the mean total downtime of a run whose failures are scripted instead of random. Adds a confidence
- * interval if the replications differ enough to leave the mean imprecise, or if parameters are uncertain.
- */
-export function scriptDowntimeCell(service: ServiceEstimates): Cell {
-  return scriptTotalCell(service, service.metrics.downtime_per_year);
-}
-
-/** Formats the mean total degraded time of a scripted run, or returns undefined if the service has none. */
-export function scriptDegradedCell(service: ServiceEstimates): Cell | undefined {
-  const { degraded_per_year: degraded } = service.metrics;
-  return degraded && scriptTotalCell(service, degraded);
-}
-
-function scriptTotalCell(service: ServiceEstimates, perYear: Interval): Cell {
-  const total = scaleInterval(perYear, service.observed / YEAR);
-  return total.estimate > 0 && isParameterUncertaintyDominant(service)
-    ? formatRoughInterval(total, DURATION_UNIT_SCALE)
-    : drillTimeCell(total, isAgreed(perYear));
-}
 
 /** Says which kinds of uncertainty the confidence intervals of these runs cover. */
 export function intervalUncertaintyKindsNote(

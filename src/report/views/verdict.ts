@@ -15,6 +15,7 @@ import type { RecoveryObjective } from "../../model/services.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
 import { formatRareChance } from "../../text/format/chance.ts";
+import type { Estimate } from "../../text/format/estimate.ts";
 import {
   formatCount,
   formatCountWithNoun,
@@ -126,9 +127,12 @@ export function errorBudgetUsedCell(
   used = estimates?.used,
 ): Cell | undefined {
   if (used === undefined) return undefined;
+  return { ...budgetShareCell(used), tone: SLO_VERDICT_CELLS[verdict].tone, bar: used.estimate };
+}
+
+export function budgetShareCell(used: Estimate): Cell {
   const { estimate, interval } = percentCell(used);
-  const { tone } = SLO_VERDICT_CELLS[verdict];
-  return { estimate: budgetShareText(used.estimate, estimate), interval, tone, bar: used.estimate };
+  return { estimate: budgetShareText(used.estimate, estimate), interval };
 }
 
 /** Returns the `rounded` share of an error budget, unless rounding hides that it is exceeded. */
@@ -137,7 +141,7 @@ function budgetShareText(share: number, rounded: string): string {
 }
 
 /** Formats a share as a percentage, or its upper bound if the estimate is 0. */
-function percentCell(share: Interval): Cell {
+export function percentCell(share: Estimate): Cell {
   return share.estimate === 0
     ? { estimate: `< ${formatRoughValue(share.upper, PERCENT_SCALE)}`, interval: "" }
     : formatRoughInterval(share, PERCENT_SCALE);

@@ -3,5 +3,5 @@
  * line can check them without loading it.
  */
 
-/** The maximum number of design points (combinations of parameter values) in a sweep. */
+/** The maximum number of designs (combinations of parameter values) in a sweep. */
 export const SWEEP_DESIGNS_MAX = 10_000;

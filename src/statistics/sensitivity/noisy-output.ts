@@ -1,6 +1,6 @@
 /**
  * Noise-corrected estimators and Owen's pigeonhole bootstrap for the sensitivity analysis of simulation
- * output. The replications are divided into the same groups at every design point (common random numbers),
+ * output. The replications are divided into the same groups at every design (common random numbers),
  * and each group's mean output is stored. The square of a noisy mean is biased upward, so the estimators
  * instead multiply the means of two different groups, whose noise is independent.
  */
@@ -73,7 +73,7 @@ export type SensitivityEstimator = (samples: Float64Array, groups: Float64Array)
 
 /**
  * Returns confidence intervals for sensitivity measures. The measures have two sources of error: the random
- * choice of design points, and simulation noise. The pigeonhole bootstrap therefore resamples both the
+ * choice of designs, and simulation noise. The pigeonhole bootstrap therefore resamples both the
  * design's samples and the groups of replications (A. B. Owen, Ann. Appl. Stat. 1 (2007) 386-411). It
  * overestimates the variance on average. The interval uses Student's t, with degrees of freedom from the
  * number of samples or of groups, whichever is smaller. An interval is unbounded if its measure is undefined
@@ -128,7 +128,7 @@ export function bootstrapSensitivityIntervals(
 }
 
 /**
- * Removes the estimate of a share of variance that has no interval. The variance between the design points
+ * Removes the estimate of a share of variance that has no interval. The variance between the designs
  * was then not positive in every resample, so they do not differ by clearly more than their noise.
  */
 export function shareIfAboveNoise(share: Interval): Interval {

@@ -3,7 +3,7 @@ import { checkConfidence, type Interval } from "../interval.ts";
 import { overallMean, type ReplicationGroupMeans } from "./noisy-output.ts";
 
 /**
- * Returns the change in an output between two design points, with a paired t interval over the means of
+ * Returns the change in an output between two designs, with a paired t interval over the means of
  * groups of replications (common random numbers). Each group is weighted by its number of replications in
  * `counts`, and there must be at least two groups.
  */

@@ -14,7 +14,7 @@ import {
 } from "./noisy-output.ts";
 
 /**
- * Returns the number of design points per base sample of a Saltelli design: one from each of the two sample
+ * Returns the number of designs per base sample of a Saltelli design: one from each of the two sample
  * matrices, plus one for each parameter.
  */
 export function sobolPointsPerSample(parameters: number): number {

@@ -40,7 +40,7 @@ const HEADER = z.array(
 );
 
 /**
- * The table rows of one design (scenario, variant or sweep point) for the replications from `from` up to, but
+ * The table rows of one design (scenario, variant or design) for the replications from `from` up to, but
  * not including, `to`.
  */
 export interface CheckpointBlock {

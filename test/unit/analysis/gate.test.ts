@@ -1,6 +1,6 @@
 /** Tests the matching of services, and the gate's rate of false alarms. */
 import { expect, test } from "vitest";
-import { compareVariants } from "../../../src/analysis/compare/comparison.ts";
+import { compareDesigns } from "../../../src/analysis/compare/comparison.ts";
 import {
   describeDowntimeRegressions,
   withSimultaneousIntervals,
@@ -55,7 +55,7 @@ nightlyTest("renaming the cluster of thirty services fails for at most 5 % of se
       run.add(simulation.take());
       return run;
     });
-    const differences = compareVariants(runs, 0.95);
+    const differences = compareDesigns(runs, 0.95);
     failed.separate += Math.sign(describeDowntimeRegressions(differences, 0).length);
     failed.joint += Math.sign(
       describeDowntimeRegressions(withSimultaneousIntervals(differences, models), 0).length,

@@ -73,12 +73,12 @@ describe("the terminal output", () => {
     expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
   });
 
-  test("says which SLO is missed if the table cannot show its target", async () => {
+  test("lists each SLO if the table of services cannot show its target", async () => {
     const objective = { longest: "1min", years: "90%" };
     const text = scenario({ shop: "90%" }).replace('"90%"', JSON.stringify(["90%", objective]));
     const { result } = await runInto(join(folder, "yearly"), text, { name: "yearly", replications: 40 });
     const summary = renderBlocksForTerminal(batchSummary([result], { rows: 9, elsewhere: "" }), STYLE);
-    expect(summary).toContain("! In yearly: shop misses its SLO of no outage over 1 min in 90 % of years.");
+    expect(summary).toMatch(/service shop: no outage over 1 min in 90 % of years\n +yearly +not met/);
   });
 
   test("stays side by side for a few scenarios", () => {

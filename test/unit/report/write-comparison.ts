@@ -2,7 +2,7 @@
  * A test helper that runs a comparison in this process and stores it in a folder as `quorate compare` does.
  */
 import { join } from "node:path";
-import { compareVariants } from "../../../src/analysis/compare/comparison.ts";
+import { compareDesigns } from "../../../src/analysis/compare/comparison.ts";
 import type { FinishedRun } from "../../../src/runner/active-run.ts";
 import { writeManifestAndChecksums } from "../../../src/storage/folder/checksums.ts";
 import { writeRows } from "../../../src/storage/write-rows.ts";
@@ -20,7 +20,7 @@ export async function compareInto(
   const finished: FinishedRun[] = [];
   for (const [i, [name, text]] of Object.entries(texts).entries())
     finished.push(await runInto(join(folder, `v${i}`), text, { name }));
-  const rows = compareVariants(
+  const rows = compareDesigns(
     finished.map(({ accumulator }) => accumulator),
     0.95,
   );

@@ -1,4 +1,4 @@
-/** The metrics on which variants are compared. Each yields one value per replication. */
+/** The metrics on which designs are compared. Each yields one value per replication. */
 
 import type { DataLossAccumulator } from "../../../metrics/accumulators/loss-accumulator.ts";
 import type {
@@ -128,7 +128,7 @@ interface LossComparand {
 }
 
 /**
- * The data-loss metrics on which variants are compared, keyed by the name of the corresponding service
+ * The data-loss metrics on which designs are compared, keyed by the name of the corresponding service
  * metric.
  */
 export const COMPARED_DATA_LOSS_METRICS = {

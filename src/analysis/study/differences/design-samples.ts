@@ -17,14 +17,14 @@ import { ALL_SERVICES, type Difference } from "./difference.ts";
 import {
   type ComparedQuantity,
   differenceOfSamples,
+  type MetricSample,
   serviceMetricSample,
   totalCostSample,
-  type VariantSample,
 } from "./paired-samples.ts";
 import { withoutPricesOf } from "./shared-prices.ts";
 
 /** The replications of one metric of a design. */
-export interface DesignSample extends VariantSample {
+export interface DesignSample extends MetricSample {
   readonly quantity: ComparedQuantity;
   readonly uncertainty: ParameterUncertaintyEstimator;
 }

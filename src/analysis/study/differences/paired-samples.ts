@@ -1,4 +1,4 @@
-/** Turns the replications of two variants into one row of differences.arrow. */
+/** Turns the replications of two designs into one row of differences.arrow. */
 
 import type { ServiceRecords } from "../../../metrics/accumulators/run-accumulator.ts";
 import { costTotals, downtimeCostsPerSecond } from "../../../metrics/definitions/cost.ts";
@@ -29,10 +29,10 @@ import {
 } from "./unseen-differences.ts";
 
 /**
- * One variant's data for a metric that is being compared. `values` holds each replication's total divided by
+ * One design's data for a metric that is being compared. `values` holds each replication's total divided by
  * the observed time in seconds. `fixed` is a constant to add to the estimate, such as the cost of hardware.
  */
-export interface VariantSample {
+export interface MetricSample {
   readonly variant: string;
   readonly values: Float64Array;
   readonly fixed?: number;
@@ -40,20 +40,20 @@ export interface VariantSample {
   readonly unseen?: UnseenFailureBounds;
   /** The difference that is too small to matter, in the unit in which differences are reported. */
   readonly negligible?: number;
-  /** Whether nothing in the variant is random. */
+  /** Whether nothing in the design is random. */
   readonly isExact?: boolean;
 }
 
 /**
- * A metric on which variants are compared. It is measured per second and reported as a total for a period of
+ * A metric on which designs are compared. It is measured per second and reported as a total for a period of
  * `over` seconds, such as a year.
  */
 export interface ComparedQuantity extends Pick<Difference, "service" | "metric" | "unit"> {
   readonly over: number;
 }
 
-/** Returns the total cost of a variant, or undefined if its downtime has no price. */
-export function totalCostSample(run: ServiceRecords): VariantSample | undefined {
+/** Returns the total cost of a design, or undefined if its downtime has no price. */
+export function totalCostSample(run: ServiceRecords): MetricSample | undefined {
   const { name: variant, cost } = run.model;
   if (cost === undefined || cost.downtime.length === 0) return undefined;
   const margins = cost.downtime.map(({ service, perSecond }) =>
@@ -73,7 +73,7 @@ export function serviceMetricSample(
   run: AttributedRecords,
   service: number,
   metric: ComparedMetric,
-): VariantSample {
+): MetricSample {
   const { rates, quantity, unseen } = COMPARED_SERVICE_METRICS[metric];
   return {
     variant: run.model.name,
@@ -91,8 +91,8 @@ export function serviceMetricSample(
  */
 export function differenceOfSamples(
   { over, ...compared }: ComparedQuantity,
-  earlier: VariantSample,
-  later: VariantSample,
+  earlier: MetricSample,
+  later: MetricSample,
   { confidence, uncertainty }: ConfidenceIntervalOptions,
   comparisons: number,
 ): Difference {
@@ -181,7 +181,7 @@ interface PairedReplications extends Pick<ConfidenceIntervalOptions, "uncertaint
 
 const PAIRINGS = new WeakMap<Difference, PairedReplications>();
 
-/** Returns how the replications of a difference were paired. `row` must come from `compareVariants`. */
+/** Returns how the replications of a difference were paired. `row` must come from `compareDesigns`. */
 export function replicationPairingOf(row: Difference): PairedReplications {
   return PAIRINGS.get(row) as PairedReplications;
 }

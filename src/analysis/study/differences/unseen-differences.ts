@@ -1,5 +1,5 @@
 /**
- * Widens the difference between two variants to allow for failures that did not occur in their plain Monte
+ * Widens the difference between two designs to allow for failures that did not occur in their plain Monte
  * Carlo runs.
  */
 import type { ServiceRecords } from "../../../metrics/accumulators/run-accumulator.ts";
@@ -13,7 +13,7 @@ import type { Interval } from "../../../statistics/interval.ts";
 
 /**
  * The most that each unseen failure could add to a metric, keyed by the name of its cause so that it can be
- * matched across variants.
+ * matched across designs.
  */
 export type UnseenFailureBounds = ReadonlyMap<string, number>;
 
@@ -47,7 +47,7 @@ export function unseenFailureCostBounds(
 
 /**
  * Returns how far unseen failures could move the difference `later` minus `earlier` in each direction. A
- * failure that harms both variants equally has no effect.
+ * failure that harms both designs equally has no effect.
  */
 export function unseenFailureMargins(
   { estimate, lower, upper }: Interval,

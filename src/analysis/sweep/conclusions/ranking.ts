@@ -5,7 +5,7 @@ import { TOTAL_COST } from "../../study/decision/evidence.ts";
 import { rankedDesignsOf } from "../../study/studied-design.ts";
 import { evidenceOf, type StudyResult } from "../../study/study-result.ts";
 import type { ValidatedSweep } from "../outcome.ts";
-import type { SimulatedDesign } from "../simulation/point-record.ts";
+import type { SimulatedDesign } from "../simulation/design-accumulator.ts";
 import {
   isReferenceDesign,
   listsEveryDesign,
@@ -21,13 +21,13 @@ export class SweepRanker {
 
   constructor(sweep: ValidatedSweep, result: StudyResult<SimulatedDesign>, confidence: number) {
     const {
-      designs: points,
+      designs: simulated,
       study: { services },
     } = result;
     const evidence = evidenceOf(result, confidence);
-    const designs = rankedDesignsOf(points)
-      .filter(({ number }) => points[number].replications > 0)
-      .map((design) => ({ ...design, values: points[design.number].values.map((value) => value?.text) }));
+    const designs = rankedDesignsOf(simulated)
+      .filter(({ number }) => simulated[number].replications > 0)
+      .map((design) => ({ ...design, values: simulated[design.number].values.map((value) => value?.text) }));
     const { parameters, design, reference } = sweep;
     this.#input = { parameters, kind: design.method.kind, services, designs, reference, evidence };
   }

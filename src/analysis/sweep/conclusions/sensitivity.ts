@@ -1,5 +1,5 @@
 /**
- * Computes the sensitivity measures of a sweep. Depending on how its design points were chosen, these are
+ * Computes the sensitivity measures of a sweep. Depending on how its designs were chosen, these are
  * ANOVA main effects, Sobol indices, Morris elementary effects or one-at-a-time changes.
  */
 
@@ -15,7 +15,7 @@ import { SENSITIVITY_TABLE } from "../../../tables/tables.ts";
 import type { DesignMatrix } from "../designs/design.ts";
 import { rangeEndsOrListedValues, type SweepParameter } from "../parameters/parameter.ts";
 import { isScenarioParameter } from "../parameters/scenarios.ts";
-import type { SweepDesignResult } from "../simulation/point-record.ts";
+import type { SweepDesignResult } from "../simulation/design-accumulator.ts";
 
 /**
  * A row of sensitivity.arrow. The measures are:
@@ -38,28 +38,28 @@ const UNITS: Readonly<Record<SensitivityMeasure, string>> = {
   change: "s/year",
 };
 
-/** The minimum number of replications per design point that can separate sampling error from real effects. */
+/** The minimum number of replications per design that can separate sampling error from real effects. */
 export const SENSITIVITY_REPLICATIONS_MIN = 10;
 
 /**
  * Returns how strongly each swept parameter affects `service`, using only the parameter combinations flagged
- * in `isComplete`. The list is empty if too few are complete, or if the method that generated the design
- * points supports no sensitivity measure. `uniform` supplies random numbers for the bootstrap.
+ * in `isComplete`. The list is empty if too few are complete, or if the method that generated the designs
+ * supports no sensitivity measure. `uniform` supplies random numbers for the bootstrap.
  */
 export function sensitivityOf(
   service: string,
   design: DesignMatrix,
   parameters: readonly SweepParameter[],
-  points: readonly SweepDesignResult[],
+  designs: readonly SweepDesignResult[],
   isComplete: readonly boolean[],
   confidence: number,
   uniform: () => number,
 ): SensitivityRow[] {
   const rows = completeRows(design, parameters.length, isComplete);
-  const first = points[design.rows[rows[0]]];
+  const first = designs[design.rows[rows[0]]];
   if (rows.length < 2 || first.replications < SENSITIVITY_REPLICATIONS_MIN) return [];
   const counts = first.groupCounts;
-  const outputs = rows.map((row) => groupMeansOf(points[design.rows[row]], service));
+  const outputs = rows.map((row) => groupMeansOf(designs[design.rows[row]], service));
   const measureRow = (
     parameter: number,
     measure: SensitivityMeasure,
@@ -129,7 +129,7 @@ export function sensitivityRow(
 }
 
 function groupMeansOf({ services }: SweepDesignResult, name: string): ReplicationGroupMeans {
-  const service = services.find((candidate) => candidate.name === name);
+  const service = services.find((summary) => summary.name === name);
   if (service === undefined) throw new Error(`${name} is not watched`);
   return service.groupMeans;
 }
@@ -162,7 +162,7 @@ function completeRows(
 }
 
 /**
- * Returns all combinations of the parameters' values, one row per point of the full factorial grid. A row
+ * Returns all combinations of the parameters' values, one row per design of the full factorial grid. A row
  * holds the index of the chosen value for each parameter.
  */
 function gridLevels(parameters: readonly SweepParameter[]): number[][] {

@@ -4,7 +4,7 @@ import { numbersOf } from "../../study/decision/design.ts";
 import { downtimeFigureOf } from "../../study/decision/evidence.ts";
 import { tiedForLowest } from "../../study/decision/ranking.ts";
 import { pairedDifferencesOf, rankedDesignsOf } from "../../study/studied-design.ts";
-import type { SimulatedDesign } from "../simulation/point-record.ts";
+import type { SimulatedDesign } from "../simulation/design-accumulator.ts";
 
 /** The designs whose downtime for one service cannot be told apart from the lowest. */
 export interface LowestDowntimeTie {
@@ -23,12 +23,12 @@ export interface LowestDowntimeTie {
 
 /** Returns the designs that tie for the lowest downtime of each of the first `count` services. */
 export function lowestDowntimeTiesOf(
-  points: readonly SimulatedDesign[],
+  simulated: readonly SimulatedDesign[],
   count: number,
   confidence: number,
 ): LowestDowntimeTie[] {
-  const designs = rankedDesignsOf(points.filter(({ replications }) => replications > 0));
-  const evidence = { differenceOf: pairedDifferencesOf(points, confidence) };
+  const designs = rankedDesignsOf(simulated.filter(({ replications }) => replications > 0));
+  const evidence = { differenceOf: pairedDifferencesOf(simulated, confidence) };
   return designs[0].services.slice(0, count).map(({ name }, service) => ({
     service: name,
     designs: numbersOf(tiedForLowest(designs, downtimeFigureOf(designs[0], service), evidence)),

@@ -9,7 +9,7 @@ import { toWarning, type Warning, warningCategoryOf, warningGroupKey } from "../
 import { unsharedPricedServices } from "../../study/differences/shared-prices.ts";
 import { totalCostsOf } from "../../study/studied-design.ts";
 import type { DesignMatrix } from "../designs/design.ts";
-import type { DesignFindings, SimulatedDesign, SweepDesignResult } from "../simulation/point-record.ts";
+import type { DesignFindings, SimulatedDesign, SweepDesignResult } from "../simulation/design-accumulator.ts";
 import { type DesignParameterValues, describeDesignSubset, restrictionTo } from "./scope.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 
@@ -109,10 +109,10 @@ function detailsSentence(
 
 /** Warns about the services with an SLO that are not among the `compared` ones. */
 export function omittedServiceWarnings(
-  points: readonly SweepDesignResult[],
+  simulated: readonly SweepDesignResult[],
   compared: readonly string[],
 ): Warning[] {
-  const others = points.map(({ services }) =>
+  const others = simulated.map(({ services }) =>
     services.slice(compared.length).filter(({ thresholds }) => thresholds.length > 0),
   );
   const parts = [...new Set(others.flat().map(({ name }) => name))];
@@ -123,25 +123,25 @@ export function omittedServiceWarnings(
 }
 
 /** Lists the outage costs that the totals leave out. */
-export function unsharedCostWarnings(points: readonly SimulatedDesign[]): Warning[] {
-  const parts = unsharedPricedServices(points.map(({ candidate }) => candidate.services));
-  const costs = points.map(({ services }) =>
+export function unsharedCostWarnings(simulated: readonly SimulatedDesign[]): Warning[] {
+  const parts = unsharedPricedServices(simulated.map(({ summary }) => summary.services));
+  const costs = simulated.map(({ services }) =>
     sumBy(services, ({ name, costOfDowntime }) =>
       parts.includes(name) ? (costOfDowntime?.estimate ?? 0) : 0,
     ),
   );
-  const currency = points.find(({ candidate }) => candidate.costUnit)?.candidate.costUnit?.currency;
+  const currency = simulated.find(({ summary }) => summary.costUnit)?.summary.costUnit?.currency;
   if (parts.length === 0 || currency === undefined) return [];
   const most = costs.reduce((largest, cost) => Math.max(largest, cost), 0);
-  const figures = { cost: most, currency, design: `design ${points[costs.indexOf(most)].number}` };
+  const figures = { cost: most, currency, design: `design ${simulated[costs.indexOf(most)].number}` };
   return [toWarning({ code: "unshared-outage-costs", parts, figures })];
 }
 
 /** Warns about the designs that cannot be ranked by cost, although others can. */
-export function unpricedDesignWarnings(points: readonly SimulatedDesign[]): Warning[] {
-  const totals = totalCostsOf(points);
-  const costs = totals.some(Boolean) ? totals : points.map(({ candidate }) => candidate.cost);
-  const designs = points.flatMap(({ number, replications }) =>
+export function unpricedDesignWarnings(simulated: readonly SimulatedDesign[]): Warning[] {
+  const totals = totalCostsOf(simulated);
+  const costs = totals.some(Boolean) ? totals : simulated.map(({ summary }) => summary.cost);
+  const designs = simulated.flatMap(({ number, replications }) =>
     replications > 0 && !costs[number] ? number : [],
   );
   if (designs.length === 0 || !costs.some(Boolean)) return [];
@@ -168,8 +168,8 @@ export function sweepWarnings(
 ): Warning[] {
   const warnings = [...ofScenario];
   if (interrupted) {
-    const complete = designs.filter((point) => point.replications >= replications.per_point).length;
-    const partial = designs.filter((point) => point.replications > 0).length - complete;
+    const complete = designs.filter((design) => design.replications >= replications.per_point).length;
+    const partial = designs.filter((design) => design.replications > 0).length - complete;
     const figures = { designs: design.points, ...(selection === undefined && { complete, partial }) };
     warnings.unshift(toWarning({ code: "sweep-interrupted", parts: [], figures }));
   }

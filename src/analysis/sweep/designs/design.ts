@@ -1,5 +1,5 @@
 /**
- * Generates the design points of a sweep, which are the combinations of parameter values to simulate, in
+ * Generates the designs of a sweep, which are the combinations of parameter values to simulate, in
  * order.
  */
 import { latinHypercube } from "../../../statistics/sensitivity/latin-hypercube.ts";
@@ -14,7 +14,7 @@ import {
 } from "../parameters/parameter.ts";
 
 /**
- * The method by which a sweep chooses its design points:
+ * The method by which a sweep chooses its designs:
  * - `grid`: every combination of the values.
  * - `table`: the points that the user has listed.
  * - `latin`: `size` points of a Latin hypercube.
@@ -27,9 +27,9 @@ export type DesignGenerationMethod =
   | { readonly kind: "latin" | "morris" | "sobol"; readonly size: number };
 
 /**
- * The value of each parameter at one design point. An undefined entry leaves the scenario's value unchanged.
+ * The value of each parameter at one design. An undefined entry leaves the scenario's value unchanged.
  */
-export type DesignPoint = readonly (ParameterValue | undefined)[];
+export type DesignValues = readonly (ParameterValue | undefined)[];
 
 /**
  * The combinations of parameter values that a sweep simulates. A sampling method may generate the same
@@ -37,11 +37,11 @@ export type DesignPoint = readonly (ParameterValue | undefined)[];
  */
 export interface DesignMatrix {
   readonly method: DesignGenerationMethod;
-  /** The distinct design points. */
-  readonly points: readonly DesignPoint[];
+  /** The distinct designs. */
+  readonly points: readonly DesignValues[];
   /**
-   * For each combination of parameter values that the method generates, the index of its design point in
-   * `points`. Repeated combinations share a design point.
+   * For each combination of parameter values that the method generates, the index of its design in
+   * `points`. Repeated combinations share a design.
    */
   readonly rows: readonly number[];
   /**
@@ -53,12 +53,12 @@ export interface DesignMatrix {
 
 /**
  * Returns the number of combinations of parameter values that `method` generates. Combinations can repeat, so
- * this is an upper bound on the number of distinct design points.
+ * this is an upper bound on the number of distinct designs.
  */
 export function designMatrixRowCount(
   method: DesignGenerationMethod,
   parameters: readonly SweepParameter[],
-  listed: readonly DesignPoint[] = [],
+  listed: readonly DesignValues[] = [],
 ): number {
   const sizes = parameters.map((parameter) => rangeEndsOrListedValues(parameter).length);
   switch (method.kind) {
@@ -85,7 +85,7 @@ export function createDesignMatrix(
   method: DesignGenerationMethod,
   parameters: readonly SweepParameter[],
   uniform: () => number,
-  listed: readonly DesignPoint[] = [],
+  listed: readonly DesignValues[] = [],
 ): DesignMatrix {
   switch (method.kind) {
     case "table":
@@ -104,8 +104,8 @@ export function createDesignMatrix(
 }
 
 /** Returns every combination of the parameter values, with the first parameter varying slowest. */
-function grid(parameters: readonly SweepParameter[]): DesignPoint[] {
-  let points: DesignPoint[] = [[]];
+function grid(parameters: readonly SweepParameter[]): DesignValues[] {
+  let points: DesignValues[] = [[]];
   for (const { name, values } of parameters) {
     if (isParameterRange(values))
       throw new RangeError(`${name} is a range, but a grid needs a list of values`);
@@ -114,8 +114,8 @@ function grid(parameters: readonly SweepParameter[]): DesignPoint[] {
   return points;
 }
 
-function oneAtATime(parameters: readonly SweepParameter[]): DesignPoint[] {
-  const base: DesignPoint = parameters.map(() => undefined);
+function oneAtATime(parameters: readonly SweepParameter[]): DesignValues[] {
+  const base: DesignValues = parameters.map(() => undefined);
   const changed = parameters.flatMap((parameter, i) =>
     rangeEndsOrListedValues(parameter).map((value) => base.with(i, value)),
   );
@@ -134,16 +134,16 @@ function sampled(
 }
 
 /**
- * Builds a design matrix in which rows with equal values share one design point, so that each point is
+ * Builds a design matrix in which rows with equal values share one design, so that each point is
  * simulated only once.
  */
 function distinct(
   method: DesignGenerationMethod,
-  rowValues: readonly DesignPoint[],
+  rowValues: readonly DesignValues[],
   positions: readonly Float64Array[],
 ): DesignMatrix {
   const numbers = new Map<string, number>();
-  const points: DesignPoint[] = [];
+  const points: DesignValues[] = [];
   const rows = rowValues.map((point) => {
     const key = JSON.stringify(point.map((value) => value?.raw ?? []));
     const known = numbers.get(key);
@@ -154,10 +154,10 @@ function distinct(
   return { method, points, rows, positions };
 }
 
-/** Returns the scenario overrides for a design point, as a map from path to value. */
+/** Returns the scenario overrides for a design, as a map from path to value. */
 export function overridesOfDesign(
   parameters: readonly SweepParameter[],
-  point: DesignPoint,
+  point: DesignValues,
 ): Record<string, unknown> {
   const pairs = parameters.flatMap(({ paths }, i) => {
     const value = point[i];
@@ -167,10 +167,10 @@ export function overridesOfDesign(
 }
 
 /**
- * Formats the changes at a design point, as in `clusters.prod.hosts.esx.count=8, mtbf=1y`. Returns "baseline"
+ * Formats the changes at a design, as in `clusters.prod.hosts.esx.count=8, mtbf=1y`. Returns "baseline"
  * if there are none.
  */
-export function designChangesText(parameters: readonly SweepParameter[], point: DesignPoint): string {
+export function designChangesText(parameters: readonly SweepParameter[], point: DesignValues): string {
   const changes = parameters.flatMap(({ name }, i) => {
     const value = point[i];
     return value === undefined ? [] : [`${name}=${value.text}`];

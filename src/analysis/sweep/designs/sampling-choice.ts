@@ -3,7 +3,7 @@ import { UsageError } from "../../../usage-error.ts";
 import type { DesignGenerationMethod } from "./design.ts";
 
 /**
- * The options of `sweep` that determine which design points are simulated, and how many replications they
+ * The options of `sweep` that determine which designs are simulated, and how many replications they
  * get.
  */
 export interface SweepDesignOptions {

@@ -4,7 +4,7 @@ import type { CellValue } from "../../../storage/write-rows.ts";
 import { intervalBoundColumns } from "../../../tables/schemas/columns.ts";
 import type { ColumnDefinition } from "../../../tables/table.ts";
 import { YEAR } from "../../../text/units.ts";
-import type { DesignServiceEstimates, SimulatedDesign } from "../simulation/point-record.ts";
+import type { DesignServiceEstimates, SimulatedDesign } from "../simulation/design-accumulator.ts";
 import { intervalCells } from "./slo-columns.ts";
 
 export function estimateColumns(
@@ -55,7 +55,7 @@ export function decisionColumns(currency: string | undefined): ColumnDefinition[
 }
 
 export function decisionCells(
-  { candidate: { isScripted, observed }, downtimeCost }: SimulatedDesign,
+  { summary: { isScripted, observed }, downtimeCost }: SimulatedDesign,
   { metrics, qualifier, costOfDowntime }: DesignServiceEstimates,
   totalCost: Interval | undefined,
 ): Record<string, CellValue> {

@@ -7,11 +7,11 @@ import { differenceOfDesigns } from "../../study/differences/design-samples.ts";
 import type { Difference } from "../../study/differences/difference.ts";
 import { differenceRows, withoutUnseen } from "../../study/differences/rows.ts";
 import { designVariantName } from "../parameters/names.ts";
-import type { SimulatedDesign } from "../simulation/point-record.ts";
+import type { SimulatedDesign } from "../simulation/design-accumulator.ts";
 
 /** Compares each design with the first that has the same service and metric. */
-export function sweepDifferences(points: readonly SimulatedDesign[], confidence: number): Difference[] {
-  return differenceRows(storedSamplesOf(points), {
+export function sweepDifferences(designs: readonly SimulatedDesign[], confidence: number): Difference[] {
+  return differenceRows(storedSamplesOf(designs), {
     against: "first",
     differenceOf: (earlier, later, comparisons) =>
       differenceOfDesigns(earlier, later, confidence, comparisons),
@@ -19,9 +19,9 @@ export function sweepDifferences(points: readonly SimulatedDesign[], confidence:
 }
 
 export function* observationRows(
-  points: readonly SimulatedDesign[],
+  designs: readonly SimulatedDesign[],
 ): Generator<RowOf<typeof OBSERVATIONS_TABLE>> {
-  for (const { variant, quantity, values, fixed = 0 } of storedSamplesOf(points)) {
+  for (const { variant, quantity, values, fixed = 0 } of storedSamplesOf(designs)) {
     const { service, metric, over } = quantity;
     for (const [replication, rate] of values.entries())
       yield { variant, service, metric, replication, value: fixed + rate * over };
@@ -29,13 +29,13 @@ export function* observationRows(
 }
 
 /** Returns the samples of all designs, without the side effects that no design has. */
-function storedSamplesOf(points: readonly SimulatedDesign[]): DesignSample[] {
+function storedSamplesOf(designs: readonly SimulatedDesign[]): DesignSample[] {
   return [
-    ...points.flatMap((point) => samplesOf(point, point.samples)),
-    ...withoutUnseen(points.flatMap((point) => samplesOf(point, point.sideEffects))),
+    ...designs.flatMap((design) => samplesOf(design, design.samples)),
+    ...withoutUnseen(designs.flatMap((design) => samplesOf(design, design.sideEffects))),
   ];
 }
 
-function samplesOf(point: SimulatedDesign, samples: readonly DesignSample[] = []): DesignSample[] {
-  return samples.map((sample) => ({ ...sample, variant: designVariantName(point) }));
+function samplesOf(design: SimulatedDesign, samples: readonly DesignSample[] = []): DesignSample[] {
+  return samples.map((sample) => ({ ...sample, variant: designVariantName(design) }));
 }

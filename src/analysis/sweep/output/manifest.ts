@@ -66,7 +66,7 @@ const SELECTION = z.object({
   selected: z.int().nullable(),
   decided: z.boolean(),
   /**
-   * The selection status of every design point in order, such as `meets` or `eliminated`, including points
+   * The selection status of every design in order, such as `meets` or `eliminated`, including points
    * that were not simulated. The stored field `standing` holds a `SelectionStatus`.
    */
   points: z.array(
@@ -113,7 +113,7 @@ const RECOMMENDATION: z.ZodType<SweepRecommendation> = z.object({
 });
 
 /**
- * The schema of a design point that cannot carry its load. `OverloadFigures` documents the fields that
+ * The schema of a design that cannot carry its load. `OverloadFigures` documents the fields that
  * describe the overload.
  */
 const OVERLOADED = z.object({
@@ -194,7 +194,7 @@ export const SWEEP_MANIFEST_SCHEMA = PROVENANCE_SCHEMA.extend({
   ties: z.array(TIE).optional(),
   /** What else differs between designs that tie, if anything does. Stored since 0.11.0. */
   trade_offs: z.array(TRADE_OFF_SCHEMA).readonly().optional(),
-  /** The design points that were ruled out for lack of capacity, if there are any. */
+  /** The designs that were ruled out for lack of capacity, if there are any. */
   overloaded: z.array(OVERLOADED).optional(),
   interrupted: z.boolean(),
   /**
@@ -222,18 +222,18 @@ export type StoredSweepParameter = z.infer<typeof PARAMETER>;
 export type StoredSelection = z.infer<typeof SELECTION>;
 
 export function sweepManifest(outcome: SweepOutcome): SweepManifest {
-  const { sweep, options, points, choice, timing } = outcome;
+  const { sweep, options, designs, choice, timing } = outcome;
   const { design, scenarios } = sweep;
-  const [cost] = sweep.candidates.flatMap((candidate) => candidate.costUnit ?? []);
-  const [{ services }] = sweep.candidates;
+  const [cost] = sweep.summaries.flatMap((summary) => summary.costUnit ?? []);
+  const [{ services }] = sweep.summaries;
   const names = scenarios.map(({ name }) => name);
-  const unknowns = uncertainParametersOf(sweep.candidates);
-  const hasTies = choice === undefined && points.some(({ replications }) => replications > 0);
+  const unknowns = uncertainParametersOf(sweep.summaries);
+  const hasTies = choice === undefined && designs.some(({ replications }) => replications > 0);
   const pooled = outcome.services.filter((_, i) => {
-    const results = points.flatMap(({ services }) => services[i] ?? []);
+    const results = designs.flatMap(({ services }) => services[i] ?? []);
     return results.length > 0 && results.every(isPooled);
   });
-  const checked = points.flatMap(({ number, values, findings }) =>
+  const checked = designs.flatMap(({ number, values, findings }) =>
     findings === undefined ? [] : { ...findings, number, values: values.map((value) => value?.text) },
   );
   const run: SweepManifest = {
@@ -242,7 +242,7 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
     scenario: manifestScenarioOf(scenarios[0]),
     ...(scenarios.length > 1 && { scenarios: scenarios.map(manifestScenarioOf) }),
     parameters: sweep.parameters.map(parameterJson),
-    design: { ...design.method, rows: design.rows.length, points: points.length },
+    design: { ...design.method, rows: design.rows.length, points: designs.length },
     services: outcome.services,
     seed: options.seed,
     horizon_s: sweep.horizon,
@@ -251,22 +251,22 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
     ...(cost !== undefined && { cost: { currency: cost.currency, period_s: cost.period } }),
     replications: {
       per_point: options.replications,
-      finished: points.reduce((sum, { replications }) => sum + replications, 0),
+      finished: designs.reduce((sum, { replications }) => sum + replications, 0),
     },
-    designs: design.points.map((point, number) => ({
-      scenario: names[scenarioIndexOf(names, point)],
-      changes: overridesOfDesign(sweep.parameters, point),
-      replications: points[number].replications,
-      label: points[number].label,
+    designs: design.points.map((values, number) => ({
+      scenario: names[scenarioIndexOf(names, values)],
+      changes: overridesOfDesign(sweep.parameters, values),
+      replications: designs[number].replications,
+      label: designs[number].label,
     })),
     ...(choice !== undefined && { selection: choiceJson(choice, outcome) }),
     ...(outcome.recommendation && { recommendation: outcome.recommendation }),
     ...(unknowns.length > 0 && { unknowns }),
-    drill: sweep.candidates.every(({ isScripted }) => isScripted),
+    drill: sweep.summaries.every(({ isScripted }) => isScripted),
     service_sets: identicalServiceSets(services).map(({ members }) => members.map((i) => services[i].name)),
     ...(pooled.length > 0 && { pooled_services: pooled }),
     ...(hasTies && {
-      ties: lowestDowntimeTiesOf(points, outcome.services.length, options.confidence),
+      ties: lowestDowntimeTiesOf(designs, outcome.services.length, options.confidence),
     }),
     ...(outcome.tradeOffs.length > 0 && { trade_offs: outcome.tradeOffs }),
     ...(outcome.overloaded.size > 0 && { overloaded: overloadedJson(outcome) }),
@@ -287,11 +287,11 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
     : [choice?.selected ?? null];
   return {
     ...run,
-    diagnostics: sweepWarnings(run, points, [
+    diagnostics: sweepWarnings(run, designs, [
       ...skippedBaselineWarnings(options.skippedBaselines),
-      ...omittedServiceWarnings(points, outcome.services),
-      ...unpricedDesignWarnings(points),
-      ...unsharedCostWarnings(points),
+      ...omittedServiceWarnings(designs, outcome.services),
+      ...unpricedDesignWarnings(designs),
+      ...unsharedCostWarnings(designs),
       ...designWarnings(namesOfParameters(sweep.parameters), checked, chosen),
     ]),
   };
@@ -323,7 +323,7 @@ function parameterJson({ name, paths, values }: SweepParameter): StoredSweepPara
   return { name, paths, low: `${low}${unit}`, high: `${high}${unit}`, whole: isWhole, scale };
 }
 
-function choiceJson(choice: SweepSelectionResult, { points }: SweepOutcome): StoredSelection {
+function choiceJson(choice: SweepSelectionResult, { designs }: SweepOutcome): StoredSelection {
   return {
     goal: choice.goal,
     services: choice.services,
@@ -331,21 +331,21 @@ function choiceJson(choice: SweepSelectionResult, { points }: SweepOutcome): Sto
     confidence: choice.confidence,
     selected: choice.selected ?? null,
     decided: choice.isDecided,
-    points: points.map(({ number, replications, candidate }) => ({
+    points: designs.map(({ number, replications, summary }) => ({
       point: number,
       standing: choice.statuses[number],
       replications,
-      ...(candidate.cost && { cost: candidate.cost.total }),
+      ...(summary.cost && { cost: summary.cost.total }),
     })),
   };
 }
 
-function overloadedJson({ overloaded, points }: SweepOutcome): SweepManifest["overloaded"] {
+function overloadedJson({ overloaded, designs }: SweepOutcome): SweepManifest["overloaded"] {
   return [...overloaded]
     .sort(([a], [b]) => a - b)
     .map(([point, overload]) => ({
       point,
-      values: points[point].values.map((value) => value?.text ?? null),
+      values: designs[point].values.map((value) => value?.text ?? null),
       reason: overloadText(overload.cluster, overload.services, overload),
       ...overload,
     }));

@@ -10,7 +10,7 @@ import type { CellValue } from "../../../storage/write-rows.ts";
 import { intervalBoundColumns } from "../../../tables/schemas/columns.ts";
 import type { ColumnDefinition } from "../../../tables/table.ts";
 import { isLongRunAvailabilitySlo } from "../../study/design-summary.ts";
-import type { SweepDesignResult } from "../simulation/point-record.ts";
+import type { SweepDesignResult } from "../simulation/design-accumulator.ts";
 
 const ESTIMATES = {
   value: "Estimate of the quantity that the SLO limits.",
@@ -27,8 +27,8 @@ export function sloColumnName(index: number): string {
 }
 
 /** Returns the number of SLOs for which the table has columns. */
-export function sloCount(points: readonly SweepDesignResult[]): number {
-  const lists = points.flatMap(({ services }) => services.map(({ thresholds }) => thresholds));
+export function sloCount(designs: readonly SweepDesignResult[]): number {
+  const lists = designs.flatMap(({ services }) => services.map(({ thresholds }) => thresholds));
   return lists.every((slos) => slos.every(isLongRunAvailabilitySlo))
     ? 0
     : lists.reduce((most, { length }) => Math.max(most, length), 0);

@@ -17,7 +17,7 @@ import { sweepRows, sweepTableSchema } from "./tables.ts";
 /** Writes the tables, and returns the number of rows in each file. */
 export async function writeSweepTables(
   { parameters, inputs, scenarios: [scenario], horizon, warmUp }: ValidatedSweep,
-  { points, sensitivities, differences }: Pick<SweepOutcome, "points" | "sensitivities" | "differences">,
+  { designs, sensitivities, differences }: Pick<SweepOutcome, "designs" | "sensitivities" | "differences">,
   { folder, seed, version }: SweepRunOptions,
 ): Promise<Record<string, number>> {
   const metadata = {
@@ -28,16 +28,16 @@ export async function writeSweepTables(
     horizon_s: String(horizon),
     warm_up_s: String(warmUp),
   };
-  const table = sweepTableSchema(parameters, points);
-  const written = await writeRows(join(folder, table.file), table, sweepRows(parameters, points), metadata);
+  const table = sweepTableSchema(parameters, designs);
+  const written = await writeRows(join(folder, table.file), table, sweepRows(parameters, designs), metadata);
   await writeRows(join(folder, SENSITIVITY_TABLE.file), SENSITIVITY_TABLE, sensitivities, metadata);
-  const counts = await writeStudyTables(folder, sweepStudyRows(parameters, inputs, points), metadata);
+  const counts = await writeStudyTables(folder, sweepStudyRows(parameters, inputs, designs), metadata);
   if (differences !== undefined) {
     await writeRows(join(folder, DIFFERENCES_TABLE.file), DIFFERENCES_TABLE, differences, metadata);
     counts[DIFFERENCES_TABLE.file] = differences.length;
     const { file } = OBSERVATIONS_TABLE;
     counts[file] = (
-      await writeRows(join(folder, file), OBSERVATIONS_TABLE, observationRows(points), metadata)
+      await writeRows(join(folder, file), OBSERVATIONS_TABLE, observationRows(designs), metadata)
     ).rows;
   }
   return { [table.file]: written.rows, [SENSITIVITY_TABLE.file]: sensitivities.length, ...counts };

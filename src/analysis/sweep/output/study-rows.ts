@@ -13,7 +13,7 @@ import type { StudyRows } from "../../study/tables.ts";
 import { designVariantName } from "../parameters/names.ts";
 import type { SweepParameter } from "../parameters/parameter.ts";
 import { isScenarioParameter } from "../parameters/scenarios.ts";
-import type { SimulatedDesign } from "../simulation/point-record.ts";
+import type { SimulatedDesign } from "../simulation/design-accumulator.ts";
 import { DESIGN_NUMBER_COLUMN, SCENARIO_COLUMN } from "./tables.ts";
 
 const LABEL_COLUMN: ColumnDefinition = {
@@ -26,40 +26,40 @@ const LABEL_COLUMN: ColumnDefinition = {
 export function sweepStudyRows(
   parameters: readonly SweepParameter[],
   inputs: readonly VaryingInput[],
-  points: readonly SimulatedDesign[],
+  designs: readonly SimulatedDesign[],
 ): Required<StudyRows> {
   const hasScenarios = parameters.some(isScenarioParameter);
-  const keys = points.map((point) => ({
-    variant: designVariantName(point),
-    point: point.number,
-    ...(hasScenarios && { [SCENARIO_COLUMN.name]: point.values[0]?.text ?? null }),
-    ...(point.label !== undefined && { label: point.label }),
+  const keys = designs.map((design) => ({
+    variant: designVariantName(design),
+    point: design.number,
+    ...(hasScenarios && { [SCENARIO_COLUMN.name]: design.values[0]?.text ?? null }),
+    ...(design.label !== undefined && { label: design.label }),
   }));
   const keyColumns = [
     ...DESIGNS_TABLE.columns,
     DESIGN_NUMBER_COLUMN,
     ...(hasScenarios ? [SCENARIO_COLUMN] : []),
-    ...(points[0]?.label === undefined ? [] : [LABEL_COLUMN]),
+    ...(designs[0]?.label === undefined ? [] : [LABEL_COLUMN]),
   ];
   return {
     designs: designsTable(keys, inputs, keyColumns, Infinity),
-    metrics: sweepMetricRows(points),
-    causes: sweepCauseRows(points),
+    metrics: sweepMetricRows(designs),
+    causes: sweepCauseRows(designs),
   };
 }
 
-export function sweepCauseRows(points: readonly SimulatedDesign[]): ServiceRootCauseRow[] {
-  return points.flatMap((point) =>
-    (point.causes ?? []).map((row) => ({ ...row, variant: designVariantName(point) })),
+export function sweepCauseRows(designs: readonly SimulatedDesign[]): ServiceRootCauseRow[] {
+  return designs.flatMap((design) =>
+    (design.causes ?? []).map((row) => ({ ...row, variant: designVariantName(design) })),
   );
 }
 
 /** Yields the rows one design at a time, because a large sweep has millions. */
-export function* sweepMetricRows(points: readonly SimulatedDesign[]): Generator<MetricRow> {
-  for (const point of points) {
-    const { costUnit } = point.candidate;
-    yield* metricRows(point, {
-      name: designVariantName(point),
+export function* sweepMetricRows(designs: readonly SimulatedDesign[]): Generator<MetricRow> {
+  for (const design of designs) {
+    const { costUnit } = design.summary;
+    yield* metricRows(design, {
+      name: designVariantName(design),
       cost: costUnit && { ...costUnit, items: [] },
     });
   }

@@ -1,5 +1,5 @@
 /**
- * Builds the table of a sweep's design points. Its schema has columns for the parameters, so it differs
+ * Builds the table of a sweep's designs. Its schema has columns for the parameters, so it differs
  * between sweeps.
  */
 
@@ -17,7 +17,7 @@ import { totalCostsOf } from "../../study/studied-design.ts";
 import { designVariantName } from "../parameters/names.ts";
 import type { ParameterValue, SweepParameter } from "../parameters/parameter.ts";
 import { isScenarioParameter, SCENARIO_PARAMETER_NAME } from "../parameters/scenarios.ts";
-import type { SimulatedDesign } from "../simulation/point-record.ts";
+import type { SimulatedDesign } from "../simulation/design-accumulator.ts";
 import { decisionCells, decisionColumns, estimateColumns } from "./decision-columns.ts";
 import { intervalCells, sloCells, sloColumns, sloCount } from "./slo-columns.ts";
 
@@ -52,20 +52,20 @@ function withColumn(metric: LabeledMetric<keyof typeof SERVICE_METRICS>): SweepM
   return { ...metric, column: /^s\b/.test(metric.unit) ? `${metric.name}_s` : metric.name };
 }
 
-function recoveryMetricsOf(points: readonly SimulatedDesign[]): readonly SweepMetric[] {
-  return points.some(({ services }) => services.some(hasDataLossOrRecoverySlo)) ? RECOVERY_METRICS : [];
+function recoveryMetricsOf(designs: readonly SimulatedDesign[]): readonly SweepMetric[] {
+  return designs.some(({ services }) => services.some(hasDataLossOrRecoverySlo)) ? RECOVERY_METRICS : [];
 }
 
 function metricColumns({ column, unit, description }: SweepMetric): ColumnDefinition[] {
   return estimateColumns(column, unit, description);
 }
 
-/** Returns the schema of the sweep table, which has one row per design point and service. */
+/** Returns the schema of the sweep table, which has one row per design and service. */
 export function sweepTableSchema(
   parameters: readonly SweepParameter[],
-  points: readonly SimulatedDesign[],
+  designs: readonly SimulatedDesign[],
 ): TableDefinition {
-  const currency = points.find(({ candidate }) => candidate.costUnit)?.candidate.costUnit?.currency;
+  const currency = designs.find(({ summary }) => summary.costUnit)?.summary.costUnit?.currency;
   return {
     name: "sweep",
     file: SWEEP_FILE,
@@ -73,7 +73,7 @@ export function sweepTableSchema(
     columns: [
       DESIGN_NUMBER_COLUMN,
       SERVICE_COLUMN,
-      ...parameters.flatMap((parameter, i) => parameterColumns(parameter, i, unitOf(points, i))),
+      ...parameters.flatMap((parameter, i) => parameterColumns(parameter, i, unitOf(designs, i))),
       ...RESULT_COLUMNS,
       {
         name: "cost_period",
@@ -82,8 +82,8 @@ export function sweepTableSchema(
         ...(currency !== undefined && { unit: currency }),
         description: "Cost over the scenario's cost period, excluding downtime and optional items.",
       },
-      ...sloColumns(sloCount(points)),
-      ...recoveryMetricsOf(points).flatMap(metricColumns),
+      ...sloColumns(sloCount(designs)),
+      ...recoveryMetricsOf(designs).flatMap(metricColumns),
       ...decisionColumns(currency),
       VARIANT_COLUMN,
     ],
@@ -123,8 +123,8 @@ export function asWrittenColumnName(name: string): string {
  * Returns the SI unit shared by all values of a parameter, or undefined if the units differ or a value is not
  * numeric.
  */
-function unitOf(points: readonly SimulatedDesign[], parameter: number): string | undefined {
-  const values = points.flatMap(({ values: at }) => at[parameter] ?? []);
+function unitOf(designs: readonly SimulatedDesign[], parameter: number): string | undefined {
+  const values = designs.flatMap(({ values: at }) => at[parameter] ?? []);
   const units = new Set(
     values.filter(({ raw: [first] }) => first !== null).map(({ quantity }) => quantity?.unit),
   );
@@ -156,16 +156,16 @@ const RESULT_COLUMNS: readonly ColumnDefinition[] = [
   },
 ];
 
-/** Returns the rows of the sweep table. Design points without replications have no rows. */
+/** Returns the rows of the sweep table. Designs without replications have no rows. */
 export function sweepRows(
   parameters: readonly SweepParameter[],
-  points: readonly SimulatedDesign[],
+  designs: readonly SimulatedDesign[],
 ): Record<string, CellValue>[] {
-  const units = parameters.map((_, i) => unitOf(points, i));
-  const slos = sloCount(points);
-  const totals = totalCostsOf(points);
-  const included = [...METRICS, ...recoveryMetricsOf(points)];
-  return points.flatMap(({ number, values, candidate, replications, services }, at) =>
+  const units = parameters.map((_, i) => unitOf(designs, i));
+  const slos = sloCount(designs);
+  const totals = totalCostsOf(designs);
+  const included = [...METRICS, ...recoveryMetricsOf(designs)];
+  return designs.flatMap(({ number, values, summary, replications, services }, at) =>
     services.map(({ name: service, metrics, objective, thresholds }, index) => ({
       point: number,
       service,
@@ -175,9 +175,9 @@ export function sweepRows(
       confidence: metrics.availability.confidence,
       objective: objective === undefined ? null : roundOffFloatNoise(objective.availability),
       verdict: overallVerdict(thresholds) ?? null,
-      cost_period: candidate.cost?.total ?? null,
+      cost_period: summary.cost?.total ?? null,
       ...Object.fromEntries(sloCells(slos, thresholds)),
-      ...decisionCells(points[at], services[index], totals[at]),
+      ...decisionCells(designs[at], services[index], totals[at]),
       variant: designVariantName({ number }),
     })),
   );

@@ -12,7 +12,7 @@ import { formatCount } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { isSummaryLabel } from "../../../text/summary-row.ts";
 import { UsageError } from "../../../usage-error.ts";
-import type { DesignPoint } from "../designs/design.ts";
+import type { DesignValues } from "../designs/design.ts";
 import { withScenarioSpelling } from "./heading-paths.ts";
 import { canonicalValueKey, type SweepParameter } from "./parameter.ts";
 import { canonicalScenarioPath, parseSweepParameterValue } from "./parse-parameters.ts";
@@ -28,7 +28,7 @@ const LABEL_HEADING = /^(label|name|design)$/i;
 
 export interface ParsedDesignsFile {
   readonly parameters: readonly SweepParameter[];
-  readonly points: readonly DesignPoint[];
+  readonly points: readonly DesignValues[];
   /** The label of each design, if the table has a column of labels. */
   readonly labels?: readonly string[];
   /** A warning that rows without values were skipped, in case the user meant such a row as the baseline. */

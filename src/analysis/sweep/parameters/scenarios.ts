@@ -7,7 +7,7 @@ import { formatPeriodLength } from "../../../text/format/span.ts";
 import { expectedOneOfText } from "../../../text/nearest.ts";
 import { UsageError } from "../../../usage-error.ts";
 import { periodMismatchOf } from "../../study/periods.ts";
-import type { DesignPoint } from "../designs/design.ts";
+import type { DesignValues } from "../designs/design.ts";
 import type { ParameterValue, SweepParameter } from "./parameter.ts";
 
 /** A file or variant from which a sweep derives designs. */
@@ -42,8 +42,8 @@ export function isScenarioParameter({ paths }: Pick<SweepParameter, "paths">): b
   return paths.length === 0;
 }
 
-/** Returns the index in `names` of the scenario from which a design point derives. */
-export function scenarioIndexOf(names: readonly string[], [first]: DesignPoint): number {
+/** Returns the index in `names` of the scenario from which a design derives. */
+export function scenarioIndexOf(names: readonly string[], [first]: DesignValues): number {
   return names.length === 1 || first === undefined ? 0 : names.indexOf(first.text);
 }
 

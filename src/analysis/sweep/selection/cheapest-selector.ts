@@ -1,4 +1,4 @@
-/** Selects the cheapest design point of a sweep that meets every SLO. */
+/** Selects the cheapest design of a sweep that meets every SLO. */
 
 import type { ObservationRequest } from "../../../statistics/selection.ts";
 import type {
@@ -16,7 +16,7 @@ export class CheapestDesignSelector implements DesignSelector {
   readonly #search: SequentialSloTester;
 
   constructor(input: DesignSelectorInput, options: DesignSelectorOptions) {
-    const cost = (point: number) => input.candidates[point].cost?.total ?? Number.POSITIVE_INFINITY;
+    const cost = (number: number) => input.summaries[number].cost?.total ?? Number.POSITIVE_INFINITY;
     this.#input = input;
     this.#options = options;
     const order = input.eligible.toSorted((a, b) => cost(a) - cost(b) || a - b);
@@ -32,9 +32,9 @@ export class CheapestDesignSelector implements DesignSelector {
   }
 
   choice(): SweepSelectionResult {
-    const { candidates, services } = this.#input;
-    const statuses = candidates.map(
-      (_, point): SelectionStatus => this.#search.statuses.get(point) ?? "overloaded",
+    const { summaries, services } = this.#input;
+    const statuses = summaries.map(
+      (_, number): SelectionStatus => this.#search.statuses.get(number) ?? "overloaded",
     );
     return {
       goal: "cheapest",

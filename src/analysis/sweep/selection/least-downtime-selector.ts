@@ -1,5 +1,5 @@
 /**
- * Selects, among the design points that meet every SLO, the one at which a service has the least downtime.
+ * Selects, among the designs that meet every SLO, the one at which a service has the least downtime.
  */
 
 import { hasObjective } from "../../../model/services.ts";
@@ -19,21 +19,21 @@ import {
 import { SequentialSloTester } from "./slo-search.ts";
 
 /**
- * The minimum indifference zone for a service without an SLO, in seconds of downtime per year. Design points
+ * The minimum indifference zone for a service without an SLO, in seconds of downtime per year. Designs
  * whose downtimes differ by less than the zone count as equally good.
  */
 const INDIFFERENCE = 300;
-/** The number of first-stage replications per design point, which estimate the scale of the downtime. */
+/** The number of first-stage replications per design, which estimate the scale of the downtime. */
 const FIRST_STAGE = 100;
 
 /**
- * Finds the design point with the least downtime by sequential indifference-zone selection. The indifference
+ * Finds the design with the least downtime by sequential indifference-zone selection. The indifference
  * zone is the largest difference in downtime that counts as a tie. By default, the zone is scaled to the
  * downtime seen in the first stage. This avoids spending many replications on a difference of minutes when
- * every point is down for days.
+ * every design is down for days.
  *
- * The winner is then tested against its SLOs. If it misses one, the other points are tested in order of
- * downtime, up to the first that misses none. The points that missed are removed, and the rest are ranked
+ * The winner is then tested against its SLOs. If it misses one, the other designs are tested in order of
+ * downtime, up to the first that misses none. The designs that missed are removed, and the rest are ranked
  * again. Ranking and testing each get half of the error probability.
  */
 export class LeastDowntimeSelector implements DesignSelector {
@@ -49,28 +49,28 @@ export class LeastDowntimeSelector implements DesignSelector {
   readonly #error: number;
   readonly #firstStageSize: number;
   #indifference = Number.NaN;
-  /** The design points that are not known to miss an SLO. */
+  /** The designs that are not known to miss an SLO. */
   #remaining: readonly number[];
   /** The ranking of `#remaining`, which is undefined until the first-stage replications have finished. */
   #ranking: BestSelectionProcedure | undefined;
-  /** The number of observations that `#ranking` has received, by design point. */
+  /** The number of observations that `#ranking` has received, by design. */
   readonly #received = new Map<number, number>();
-  /** The test of the SLOs of each design point that has been examined. */
+  /** The test of the SLOs of each design that has been examined. */
   readonly #checks = new Map<number, SequentialSloTester>();
   #wanted: readonly ObservationRequest[] = [];
 
   constructor(input: DesignSelectorInput, options: DesignSelectorOptions) {
-    const byPoint = input.candidates.map((candidate) => judgedServicesOfDesign(candidate, input.services));
+    const byDesign = input.summaries.map((summary) => judgedServicesOfDesign(summary, input.services));
     const wanted = input.services.findIndex((_, service) =>
-      byPoint.some((each) => hasObjective(each[service])),
+      byDesign.some((each) => hasObjective(each[service])),
     );
     this.#input = input;
     this.#options = options;
     this.#service = Math.max(0, wanted);
-    const stated = byPoint.map((each) => each[this.#service].objective).filter((objective) => objective < 1);
+    const stated = byDesign.map((each) => each[this.#service].objective).filter((objective) => objective < 1);
     const allowed = 1 - Math.max(...stated);
     this.#minIndifference = stated.length > 0 ? DEFAULT_INDIFFERENCE_SHARE * allowed * YEAR : INDIFFERENCE;
-    this.#error = (1 - options.confidence) / (byPoint.flat().some(hasObjective) ? 2 : 1);
+    this.#error = (1 - options.confidence) / (byDesign.flat().some(hasObjective) ? 2 : 1);
     this.#firstStageSize = Math.min(FIRST_STAGE, options.maximum);
     this.#remaining = input.eligible;
     this.update();
@@ -96,15 +96,15 @@ export class LeastDowntimeSelector implements DesignSelector {
   }
 
   choice(): SweepSelectionResult {
-    const { candidates, services, eligible } = this.#input;
+    const { summaries, services, eligible } = this.#input;
     const result = this.#ranking?.result();
     const selected = result && this.#remaining[result.selected];
     const isConfirmed = selected !== undefined && this.#checks.get(selected)?.found !== undefined;
-    const statusOf = (point: number): SelectionStatus => {
-      if (!eligible.includes(point)) return "overloaded";
-      if (!this.#remaining.includes(point)) return "misses";
-      if (point === selected && result?.decided && !isConfirmed) return "undecided";
-      return result?.designs[this.#remaining.indexOf(point)].status ?? "standing";
+    const statusOf = (number: number): SelectionStatus => {
+      if (!eligible.includes(number)) return "overloaded";
+      if (!this.#remaining.includes(number)) return "misses";
+      if (number === selected && result?.decided && !isConfirmed) return "undecided";
+      return result?.designs[this.#remaining.indexOf(number)].status ?? "standing";
     };
     return {
       goal: "least-downtime",
@@ -113,7 +113,7 @@ export class LeastDowntimeSelector implements DesignSelector {
       confidence: this.#options.confidence,
       selected,
       isDecided: this.#remaining.length === 0 || (isConfirmed && result?.decided === true),
-      statuses: candidates.map((_, point) => statusOf(point)),
+      statuses: summaries.map((_, number) => statusOf(number)),
     };
   }
 
@@ -123,10 +123,10 @@ export class LeastDowntimeSelector implements DesignSelector {
    */
   #rank(): ObservationRequest[] {
     const ranking = this.#ranking ?? this.#startRanking();
-    for (const [place, point] of this.#remaining.entries()) {
-      const values = this.#downtimes(point);
-      ranking.add(place, values.slice(this.#received.get(point) ?? 0));
-      this.#received.set(point, values.length);
+    for (const [place, number] of this.#remaining.entries()) {
+      const values = this.#downtimes(number);
+      ranking.add(place, values.slice(this.#received.get(number) ?? 0));
+      this.#received.set(number, values.length);
     }
     return ranking.wanted().map(({ design, count }) => ({ design: this.#remaining[design], count }));
   }
@@ -134,7 +134,7 @@ export class LeastDowntimeSelector implements DesignSelector {
   #startRanking(): BestSelectionProcedure {
     const { indifference, maximum } = this.#options;
     const means = this.#remaining.map(
-      (point) => momentsOf(this.#downtimes(point).subarray(0, this.#firstStageSize)).mean,
+      (number) => momentsOf(this.#downtimes(number).subarray(0, this.#firstStageSize)).mean,
     );
     this.#indifference =
       indifference ?? Math.max(this.#minIndifference, DEFAULT_INDIFFERENCE_SHARE * Math.min(...means));
@@ -145,14 +145,14 @@ export class LeastDowntimeSelector implements DesignSelector {
       indifference: this.#indifference,
       maximum,
       least: Math.max(
-        ...this.#remaining.map((point) => this.#input.observations[point].leastReplications ?? 0),
+        ...this.#remaining.map((number) => this.#input.observations[number].leastReplications ?? 0),
       ),
     });
     return this.#ranking;
   }
 
   /**
-   * Tests the SLOs of the design points in ranking order, up to the first point that does not miss them.
+   * Tests the SLOs of the designs in ranking order, up to the first design that does not miss them.
    * Points that miss are removed, which restarts the ranking. Returns the replications that the tests still
    * need.
    */
@@ -162,36 +162,36 @@ export class LeastDowntimeSelector implements DesignSelector {
       (a, b) => Number(b === selected) - Number(a === selected) || designs[a].mean - designs[b].mean || a - b,
     );
     const missing = new Set<number>();
-    for (const point of places.map((place) => this.#remaining[place])) {
-      const check = this.#checkOf(point);
+    for (const number of places.map((place) => this.#remaining[place])) {
+      const check = this.#checkOf(number);
       check.update();
       if (check.wanted().length > 0) return check.wanted();
-      if (check.statuses.get(point) !== "misses") break;
-      missing.add(point);
+      if (check.statuses.get(number) !== "misses") break;
+      missing.add(number);
     }
     if (missing.size === 0) return [];
-    this.#remaining = this.#remaining.filter((point) => !missing.has(point));
+    this.#remaining = this.#remaining.filter((number) => !missing.has(number));
     this.#ranking = undefined;
     return [];
   }
 
-  #checkOf(point: number): SequentialSloTester {
+  #checkOf(number: number): SequentialSloTester {
     const { eligible } = this.#input;
     const check =
-      this.#checks.get(point) ??
-      new SequentialSloTester(this.#input, [point], {
+      this.#checks.get(number) ??
+      new SequentialSloTester(this.#input, [number], {
         ...this.#options,
         confidence: 1 - this.#error / eligible.length,
         hasSeenDowntime: eligible.some((other) => this.#downtimes(other).some((downtime) => downtime > 0)),
       });
-    this.#checks.set(point, check);
+    this.#checks.set(number, check);
     return check;
   }
 
   /**
-   * Returns the downtime of the ranking service in each replication of a design point, in seconds per year.
+   * Returns the downtime of the ranking service in each replication of a design, in seconds per year.
    */
-  #downtimes(point: number): Float64Array {
-    return this.#input.observations[point].unavailabilities(this.#service).map((share) => share * YEAR);
+  #downtimes(number: number): Float64Array {
+    return this.#input.observations[number].unavailabilities(this.#service).map((share) => share * YEAR);
   }
 }

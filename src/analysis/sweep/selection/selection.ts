@@ -1,5 +1,5 @@
 /**
- * Chooses the selection procedure of a sweep: by cost if all design points have costs and SLOs, and by
+ * Chooses the selection procedure of a sweep: by cost if all designs have costs and SLOs, and by
  * downtime otherwise.
  */
 import { hasObjective } from "../../../model/services.ts";
@@ -8,16 +8,14 @@ import { CheapestDesignSelector } from "./cheapest-selector.ts";
 import { LeastDowntimeSelector } from "./least-downtime-selector.ts";
 import type { DesignSelector, DesignSelectorInput, DesignSelectorOptions } from "./selector.ts";
 
-/** Creates the procedure that selects one design point of a sweep. */
+/** Creates the procedure that selects one design of a sweep. */
 export function createDesignSelector(
   input: DesignSelectorInput,
   options: DesignSelectorOptions,
 ): DesignSelector {
-  const { candidates, services } = input;
-  const hasAll = candidates.every((candidate) =>
-    judgedServicesOfDesign(candidate, services).every(hasObjective),
-  );
-  const isPriced = candidates.every(({ cost }) => cost !== undefined);
+  const { summaries, services } = input;
+  const hasAll = summaries.every((summary) => judgedServicesOfDesign(summary, services).every(hasObjective));
+  const isPriced = summaries.every(({ cost }) => cost !== undefined);
   return hasAll && isPriced
     ? new CheapestDesignSelector(input, options)
     : new LeastDowntimeSelector(input, options);

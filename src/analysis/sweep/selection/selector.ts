@@ -1,4 +1,4 @@
-/** Defines the interface and result of the sequential procedures that select one design point of a sweep. */
+/** Defines the interface and result of the sequential procedures that select one design of a sweep. */
 import type { Slo } from "../../../metrics/definitions/service/thresholds.ts";
 import type { ObservationRequest } from "../../../statistics/selection.ts";
 import type { DesignSummary } from "../../study/design-summary.ts";
@@ -12,18 +12,18 @@ export const DEFAULT_INDIFFERENCE_SHARE = 0.1;
 
 /**
  * The goals of a selection:
- * - `cheapest`: the cheapest design point that meets every SLO.
+ * - `cheapest`: the cheapest design that meets every SLO.
  * - `least-downtime`: of those that meet every SLO, the one at which one service has the least downtime.
  */
 export const SELECTION_GOALS = ["cheapest", "least-downtime"] as const;
 type SelectionGoal = (typeof SELECTION_GOALS)[number];
 
 /**
- * The possible states of a design point in a selection:
+ * The possible states of a design in a selection:
  * - `meets`, `misses`: it meets every SLO, or misses at least one.
- * - `dropped`: it costs more than a point that meets every SLO.
+ * - `dropped`: it costs more than a design that meets every SLO.
  * - `standing`, `eliminated`: it may still have the least downtime, or has been ruled out.
- * - `alike`: it was dropped in favor of a point with identical downtime in every replication.
+ * - `alike`: it was dropped in favor of a design with identical downtime in every replication.
  * - `overloaded`: it cannot carry its load after a failure that it is meant to survive, and is not simulated.
  */
 export const SELECTION_STATUSES = [
@@ -38,7 +38,7 @@ export const SELECTION_STATUSES = [
 ] as const;
 export type SelectionStatus = (typeof SELECTION_STATUSES)[number];
 
-/** The outcome of `sweep --select`: the selected design point, if any, and the status of every point. */
+/** The outcome of `sweep --select`: the selected design, if any, and the status of every design. */
 export interface SweepSelectionResult {
   readonly goal: SelectionGoal;
   /** The services whose SLOs must be met, or the single service whose downtime is minimized. */
@@ -50,18 +50,18 @@ export interface SweepSelectionResult {
   readonly indifference: readonly number[];
   /** The probability of correct selection. */
   readonly confidence: number;
-  /** The number of the selected design point, or undefined if none is known to meet the SLOs. */
+  /** The number of the selected design, or undefined if none is known to meet the SLOs. */
   readonly selected?: number;
   /**
-   * Whether the selection, or the finding that no design point meets the SLOs, holds at the confidence level.
+   * Whether the selection, or the finding that no design meets the SLOs, holds at the confidence level.
    */
   readonly isDecided: boolean;
-  /** The selection status of each design point, such as `meets` or `eliminated`. */
+  /** The selection status of each design, such as `meets` or `eliminated`. */
   readonly statuses: readonly SelectionStatus[];
 }
 
 /**
- * The replications simulated so far at one design point. `service` is an index into the reported services.
+ * The replications simulated so far at one design. `service` is an index into the reported services.
  */
 export interface DesignObservations {
   readonly replications: number;
@@ -82,20 +82,20 @@ export const NO_OBSERVATIONS: DesignObservations = {
 };
 
 export interface DesignSelectorInput {
-  readonly candidates: readonly DesignSummary[];
+  readonly summaries: readonly DesignSummary[];
   /** The names of the judged services. */
   readonly services: readonly string[];
-  /** The numbers of the design points that may be selected. The others are overloaded. */
+  /** The numbers of the designs that may be selected. The others are overloaded. */
   readonly eligible: readonly number[];
   /**
-   * The observations from each design point's replications. They grow as the caller simulates more
+   * The observations from each design's replications. They grow as the caller simulates more
    * replications.
    */
   readonly observations: readonly DesignObservations[];
 }
 
 /**
- * A sequential procedure that selects a design point of a sweep. The caller asks `wanted` which replications
+ * A sequential procedure that selects a design of a sweep. The caller asks `wanted` which replications
  * to simulate next, and calls `update` once all of them are complete, until `wanted` returns an empty list.
  */
 export interface DesignSelector {
@@ -114,6 +114,6 @@ export interface DesignSelectorOptions {
    *   the lowest downtime in the first stage.
    */
   readonly indifference?: number;
-  /** The maximum number of replications per design point. */
+  /** The maximum number of replications per design. */
   readonly maximum: number;
 }

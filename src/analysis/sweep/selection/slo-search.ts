@@ -1,4 +1,4 @@
-/** Finds the first of several design points that meets every SLO of every reported service. */
+/** Finds the first of several designs that meets every SLO of every reported service. */
 
 import { unseenOverloadTimeShare } from "../../../metrics/definitions/service/degraded.ts";
 import { replicationsToConfirmChanceLimit } from "../../../metrics/definitions/service/exceedance-chance.ts";
@@ -17,10 +17,10 @@ import {
   type SelectionStatus,
 } from "./selector.ts";
 
-/** An SLO with the index of its service among those that its design point reports. */
+/** An SLO with the index of its service among those that its design reports. */
 type ReportedSlo = Slo & { readonly service: number };
 
-/** One SLO of each design point. The SLOs belong to one service, if every point has that service. */
+/** One SLO of each design. The SLOs belong to one service, if every design has that service. */
 interface Constraint {
   readonly service: number;
   readonly slos: ReadonlyMap<number, ReportedSlo>;
@@ -28,23 +28,23 @@ interface Constraint {
 
 export interface SequentialSloTesterOptions extends DesignSelectorOptions {
   /**
-   * True if downtime was seen at some design point, which shows that it can occur. A long series of
+   * True if downtime was seen at some design, which shows that it can occur. A long series of
    * replications without downtime then counts as evidence that an SLO is met.
    */
   readonly hasSeenDowntime?: boolean;
 }
 
 /**
- * Tests design points against their SLOs in a given order, by sequential testing. Each observation is the
+ * Tests designs against their SLOs in a given order, by sequential testing. Each observation is the
  * quantity that an SLO limits divided by the limit, so the SLO is met if the mean observation is at most 1.
- * The SLOs are tested in turn, each with a `CheapestSelectionProcedure`. For example, take points A and B in
+ * The SLOs are tested in turn, each with a `CheapestSelectionProcedure`. For example, take designs A and B in
  * that order. If A meets SLO 1 but misses SLO 2, A is eliminated. If B meets SLO 2, B is then tested against
- * SLO 1. Each point is tested at most once per SLO, and each test gets an equal share of the error
+ * SLO 1. Each design is tested at most once per SLO, and each test gets an equal share of the error
  * probability.
  */
 export class SequentialSloTester {
   /**
-   * The status of each design point being searched, keyed by its number: `meets`, `misses`, `undecided` or
+   * The status of each design being searched, keyed by its number: `meets`, `misses`, `undecided` or
    * `dropped`.
    */
   readonly statuses: Map<number, SelectionStatus>;
@@ -52,30 +52,30 @@ export class SequentialSloTester {
   readonly #options: SequentialSloTesterOptions;
   readonly #order: readonly number[];
   readonly #constraints: readonly Constraint[];
-  /** The position in `#order` of the first design point that has not been eliminated. */
+  /** The position in `#order` of the first design that has not been eliminated. */
   #candidate = 0;
-  /** The number of constraints that the design point at `#candidate` has been shown to meet. */
+  /** The number of constraints that the design at `#candidate` has been shown to meet. */
   #met = 0;
   /** The index of the constraint under test. */
   #current = 0;
   #test: CheapestSelectionProcedure | undefined;
-  /** The number of observations that `#test` has received, by design point. */
+  /** The number of observations that `#test` has received, by design. */
   readonly #received = new Map<number, number>();
 
   /**
-   * Starts a search over the design points in `order`. Each service must have an SLO either at all of these
-   * points or at none.
+   * Starts a search over the designs in `order`. Each service must have an SLO either at all of these
+   * designs or at none.
    */
   constructor(input: DesignSelectorInput, order: readonly number[], options: SequentialSloTesterOptions) {
     this.#input = input;
     this.#options = options;
     this.#order = order;
     this.#constraints = constraintsOf(input, order);
-    this.statuses = new Map(order.map((point) => [point, "undecided"]));
+    this.statuses = new Map(order.map((number) => [number, "undecided"]));
     this.#proceed();
   }
 
-  /** The design point that meets every SLO, once one has been found. */
+  /** The design that meets every SLO, once one has been found. */
   get found(): number | undefined {
     return this.#met === this.#constraints.length ? this.#order[this.#candidate] : undefined;
   }
@@ -95,13 +95,13 @@ export class SequentialSloTester {
         this.#finish(test);
         continue;
       }
-      const point = this.#order[this.#candidate + request.design];
-      const observations = this.#input.observations[point];
-      const received = this.#received.get(point) ?? 0;
+      const number = this.#order[this.#candidate + request.design];
+      const observations = this.#input.observations[number];
+      const received = this.#received.get(number) ?? 0;
       if (observations.replications === received) return;
-      const slo = this.#constraints[this.#current].slos.get(point) as ReportedSlo;
+      const slo = this.#constraints[this.#current].slos.get(number) as ReportedSlo;
       const values = observations.sloValues(slo.service, slo);
-      this.#received.set(point, observations.replications);
+      this.#received.set(number, observations.replications);
       const limit = limitOf(slo);
       test.add(
         request.design,
@@ -127,7 +127,7 @@ export class SequentialSloTester {
   }
 
   /**
-   * Eliminates the design points that come before the first one to pass `test`, and moves on to the next
+   * Eliminates the designs that come before the first one to pass `test`, and moves on to the next
    * constraint.
    */
   #finish(test: CheapestSelectionProcedure): void {
@@ -141,24 +141,24 @@ export class SequentialSloTester {
 
   /** Starts the test of the current constraint, unless the search is over. */
   #proceed(): void {
-    const points = this.#order.slice(this.#candidate);
+    const numbers = this.#order.slice(this.#candidate);
     this.#test = undefined;
     this.#received.clear();
-    if (points.length === 0) return;
+    if (numbers.length === 0) return;
     if (this.found !== undefined) {
-      for (const point of points) this.statuses.set(point, point === this.found ? "meets" : "dropped");
+      for (const number of numbers) this.statuses.set(number, number === this.found ? "meets" : "dropped");
       return;
     }
     const constraint = this.#constraints[this.#current];
     const tests = this.#order.length * this.#constraints.length;
     this.#test = new CheapestSelectionProcedure({
-      designs: points.length,
+      designs: numbers.length,
       limit: 1,
       tolerance: this.#tolerance(constraint),
-      confidence: 1 - ((1 - this.#options.confidence) * points.length) / tests,
+      confidence: 1 - ((1 - this.#options.confidence) * numbers.length) / tests,
       maximum: this.#options.maximum,
-      leastOf: (place) => this.#input.observations[points[place]].leastReplications,
-      isMetByZeros: (place, count, error) => this.#isMetByZeros(points[place], constraint, count, error),
+      leastOf: (place) => this.#input.observations[numbers[place]].leastReplications,
+      isMetByZeros: (place, count, error) => this.#isMetByZeros(numbers[place], constraint, count, error),
     });
   }
 
@@ -171,9 +171,9 @@ export class SequentialSloTester {
    *   the SLO is not a long-run availability target, if all failures are scripted, or if `hasSeenDowntime` is
    *   set.
    */
-  #isMetByZeros(point: number, { slos }: Constraint, count: number, error: number): boolean {
-    const slo = slos.get(point) as Slo;
-    const { observed, isScripted = false } = this.#input.candidates[point];
+  #isMetByZeros(number: number, { slos }: Constraint, count: number, error: number): boolean {
+    const slo = slos.get(number) as Slo;
+    const { observed, isScripted = false } = this.#input.summaries[number];
     if (slo.recovery !== undefined)
       return (
         isScripted ||
@@ -198,21 +198,18 @@ export class SequentialSloTester {
 }
 
 /**
- * Returns the SLOs to test. If a service has fewer SLOs at one design point than at another, its last SLO is
- * repeated to fill the list. So is the last service of a point that has fewer services.
+ * Returns the SLOs to test. If a service has fewer SLOs at one design than at another, its last SLO is
+ * repeated to fill the list. So is the last service of a design that has fewer services.
  */
-function constraintsOf(
-  { candidates, services }: DesignSelectorInput,
-  order: readonly number[],
-): Constraint[] {
-  const byPoint = order.map((point) =>
-    judgedServicesOfDesign(candidates[point], services).map((each, service) =>
+function constraintsOf({ summaries, services }: DesignSelectorInput, order: readonly number[]): Constraint[] {
+  const byDesign = order.map((number) =>
+    judgedServicesOfDesign(summaries[number], services).map((each, service) =>
       slosOf(each).map((slo) => ({ ...slo, service })),
     ),
   );
-  const count = Math.max(0, ...byPoint.map(({ length }) => length));
+  const count = Math.max(0, ...byDesign.map(({ length }) => length));
   return [...Array(count).keys()].flatMap((service) => {
-    const lists = byPoint.map((byService) => byService[Math.min(service, byService.length - 1)]);
+    const lists = byDesign.map((byService) => byService[Math.min(service, byService.length - 1)]);
     return Array.from({ length: Math.max(0, ...lists.map(({ length }) => length)) }, (_, k) => ({
       service,
       slos: new Map(lists.map((slos, i) => [order[i], slos[Math.min(k, slos.length - 1)]])),
@@ -226,7 +223,7 @@ function limitOf({ limit }: Slo): number {
 }
 
 /**
- * Returns the constraint's error budget at each design point, in seconds per year. SLOs that limit neither
+ * Returns the constraint's error budget at each design, in seconds per year. SLOs that limit neither
  * downtime nor degraded time are left out.
  */
 function budgetsOf({ slos }: Constraint): number[] {

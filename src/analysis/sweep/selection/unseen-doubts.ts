@@ -3,7 +3,7 @@
 import { isWidenedForUnsampledHarm } from "../../../metrics/definitions/service/account-margins.ts";
 import { isParameterUncertaintyDominant } from "../../../metrics/estimates/verdict-reason.ts";
 import { hasQualifier } from "../../../statistics/qualifiers.ts";
-import type { SweepDesignResult } from "../simulation/point-record.ts";
+import type { SweepDesignResult } from "../simulation/design-accumulator.ts";
 import type { SweepSelectionResult } from "./selector.ts";
 
 /** Returns `choice`, but undecided if unseen failures could make the selected design the wrong one. */
@@ -17,13 +17,13 @@ export function undecidedIfUnseenFailuresMatter(
     return { ...choice, isDecided: false, statuses: statuses.with(selected, "undecided") };
   if (goal === "cheapest") return choice;
   const rivals = [...results.keys()].filter(
-    (point) => point !== selected && mayBeBetter(point, choice, results),
+    (number) => number !== selected && mayBeBetter(number, choice, results),
   );
   if (rivals.length === 0) return choice;
   return {
     ...choice,
     isDecided: false,
-    statuses: statuses.map((status, point) => (rivals.includes(point) ? "standing" : status)),
+    statuses: statuses.map((status, number) => (rivals.includes(number) ? "standing" : status)),
   };
 }
 
@@ -42,17 +42,17 @@ function mayMissSlo({ services }: SweepDesignResult): boolean {
 
 /** Returns whether the selected design could lose its lead over `point` once unseen failures count. */
 function mayBeBetter(
-  point: number,
+  number: number,
   choice: SweepSelectionResult,
   results: readonly SweepDesignResult[],
 ): boolean {
   const {
-    selected = point,
+    selected = number,
     services: [service],
     indifference: [zone],
     statuses,
   } = choice;
-  if (statuses[point] !== "eliminated" && statuses[point] !== "alike") return false;
+  if (statuses[number] !== "eliminated" && statuses[number] !== "alike") return false;
   const downtimeWithUnseen = ({ services, unseen = [] }: SweepDesignResult): number => {
     const seen =
       services.find(({ name }) => name === service)?.metrics.downtime_per_year.estimate ?? Infinity;
@@ -61,7 +61,7 @@ function mayBeBetter(
   const own = results[selected];
   const metrics = own.services.find(({ name }) => name === service)?.metrics;
   if (metrics !== undefined && hasQualifier(metrics.availability, "lasting effect"))
-    return metrics.downtime_per_year.upper > downtimeWithUnseen(results[point]) + zone;
+    return metrics.downtime_per_year.upper > downtimeWithUnseen(results[number]) + zone;
   const hasUnseen = own.unseen?.some((finding) => finding.service === service) ?? false;
-  return hasUnseen && downtimeWithUnseen(own) > downtimeWithUnseen(results[point]) + zone;
+  return hasUnseen && downtimeWithUnseen(own) > downtimeWithUnseen(results[number]) + zone;
 }

@@ -27,8 +27,8 @@ import type { Warning } from "../../../warnings/warning.ts";
 import { scenarioWarnings } from "../../../warnings/warnings.ts";
 import type { RequestedSweepOptions, ValidatedSweep } from "../outcome.ts";
 import { isParameterRange } from "../parameters/parameter.ts";
-import type { FirstStage, SweepDesignResult } from "./point-record.ts";
-import { type DesignAccumulator, EMPTY_SWEEP_DESIGN_RESULT } from "./point-record.ts";
+import type { FirstStage, SweepDesignResult } from "./design-accumulator.ts";
+import { type DesignAccumulator, EMPTY_SWEEP_DESIGN_RESULT } from "./design-accumulator.ts";
 import type { SweepDesign } from "./preparation.ts";
 
 export class DesignWarningFinder {
@@ -45,8 +45,8 @@ export class DesignWarningFinder {
   }
 
   /** Starts the analysis of a design's structure on a worker, unless an earlier design has started it. */
-  begin({ point, threads, resolved }: SweepDesign): void {
-    const key = this.#sweep.structures[point];
+  begin({ number, threads, resolved }: SweepDesign): void {
+    const key = this.#sweep.structures[number];
     if (this.#layouts.has(key)) return;
     this.#layouts.set(
       key,
@@ -56,14 +56,14 @@ export class DesignWarningFinder {
 
   /** Returns the estimates and findings of a design, whose first stage was `first`. */
   async finish(
-    { point, resolved, model, file }: SweepDesign,
+    { number, resolved, model, file }: SweepDesign,
     evaluation: Evaluation<DesignAccumulator> | undefined,
     first?: FirstStage,
   ): Promise<SweepDesignResult> {
     const simulated = evaluation?.replications ? evaluation : undefined;
     const result =
       simulated?.accumulator.result(this.#options.confidence, first) ?? EMPTY_SWEEP_DESIGN_RESULT;
-    const layout = await this.#layouts.get(this.#sweep.structures[point]);
+    const layout = await this.#layouts.get(this.#sweep.structures[number]);
     if (layout === undefined) return result;
     const scenario = {
       ...describeScenarioForRun(resolved, model, file),

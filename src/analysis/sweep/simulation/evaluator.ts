@@ -33,13 +33,13 @@ import {
   type SweepSelectionResult,
 } from "../selection/selector.ts";
 import { undecidedIfUnseenFailuresMatter } from "../selection/unseen-doubts.ts";
-import { DesignWarningFinder } from "./design-checks.ts";
 import {
   DesignAccumulator,
   EMPTY_SWEEP_DESIGN_RESULT,
   type SimulatedDesign,
   type SweepDesignResult,
-} from "./point-record.ts";
+} from "./design-accumulator.ts";
+import { DesignWarningFinder } from "./design-checks.ts";
 import { type SweepDesign, SweepPreparer } from "./preparation.ts";
 import { SweepProgress } from "./progress.ts";
 
@@ -76,18 +76,18 @@ export class SweepEvaluator {
     job: ResumableJob,
     options: RequestedSweepOptions,
   ) {
-    const progress = new SweepProgress(sweep.candidates.length, options);
-    this.study = new StudyDesigns(sweep.candidates);
+    const progress = new SweepProgress(sweep.summaries.length, options);
+    this.study = new StudyDesigns(sweep.summaries);
     this.#sweep = sweep;
     this.#job = job;
-    this.#options = { ...options, isUncertain: sweep.candidates.some(({ unknowns }) => unknowns) };
+    this.#options = { ...options, isUncertain: sweep.summaries.some(({ unknowns }) => unknowns) };
     this.#progress = progress;
     // With --select, the number of replications is only a limit.
     const tuning = {
       ...options,
       replications: options.precision ?? (options.select ? undefined : options.replications),
     };
-    this.#preparer = new SweepPreparer(sweep, pool, job, tuning, (now, point) => progress.tune(point, now));
+    this.#preparer = new SweepPreparer(sweep, pool, job, tuning, (now, number) => progress.tune(number, now));
     this.#checks = new DesignWarningFinder(sweep, options);
   }
 
@@ -100,35 +100,38 @@ export class SweepEvaluator {
     const results = structures.map(() => EMPTY_SWEEP_DESIGN_RESULT);
     const firstStages = new Set<number>();
     // One design of each structure starts first, because the others may have to wait for its plan.
-    const leaders = groupByKey([...structures.keys()], (point) => structures[point]).map(
+    const leaders = groupByKey([...structures.keys()], (number) => structures[number]).map(
       ([, [first]]) => first,
     );
     const order = new Set([...(isListed ? leaders : []), ...structures.keys()]);
     const started = new Map<number, { design: SweepDesign; first: number }>();
-    const evaluationOf = async (point: number): Promise<SweepEvaluation | undefined> => {
-      const design = this.#preparer.compile(point);
+    const evaluationOf = async (number: number): Promise<SweepEvaluation | undefined> => {
+      const design = this.#preparer.compile(number);
       this.#checks.begin(design);
       const evaluation = await this.#evaluationOf(design);
       if (evaluation === undefined) return undefined;
       const { sampling } = evaluation;
       const first = Math.max(firstStageSize(sampling, this.#options), precision ? earlierReplications : 0);
       firstStages.add(first);
-      started.set(point, { design, first });
+      started.set(number, { design, first });
       const sizing = { ...this.#options, decidesVerdicts: isListed };
       evaluation.runSize = studyRunSize(sampling, design.model, first, sizing);
       return evaluation;
     };
-    const finish = async ({ designs: [point], evaluations }: DesignGroup<SweepEvaluation>): Promise<void> => {
-      const evaluation = evaluations.get(point);
-      const own = started.get(point);
-      started.delete(point);
+    const finish = async ({
+      designs: [number],
+      evaluations,
+    }: DesignGroup<SweepEvaluation>): Promise<void> => {
+      const evaluation = evaluations.get(number);
+      const own = started.get(number);
+      started.delete(number);
       if (own && evaluation?.replications)
-        results[point] = await this.#finish(own.design, evaluation, own.first);
+        results[number] = await this.#finish(own.design, evaluation, own.first);
     };
     await this.#simulate({
-      groups: [...order].map((point) => [point]),
+      groups: [...order].map((number) => [number]),
       evaluationOf,
-      stoppingRule: toPlannedSize(confidence, (point) => earlierOfDesigns[point]),
+      stoppingRule: toPlannedSize(confidence, (number) => earlierOfDesigns[number]),
       finish,
     });
     const replications =
@@ -142,11 +145,11 @@ export class SweepEvaluator {
    */
   async select(eligible: readonly number[]): Promise<EvaluatedSweep> {
     const { signal, confidence, replications = SELECTED_MAX, select } = this.#options;
-    const { candidates } = this.#sweep;
-    const designs = candidates.map((_, point) => this.#preparer.compile(point));
-    const observations = candidates.map((): DesignObservations => NO_OBSERVATIONS);
+    const { summaries } = this.#sweep;
+    const designs = summaries.map((_, number) => this.#preparer.compile(number));
+    const observations = summaries.map((): DesignObservations => NO_OBSERVATIONS);
     const selector = createDesignSelector(
-      { services: this.study.judged, eligible, candidates, observations },
+      { services: this.study.judged, eligible, summaries, observations },
       { confidence, maximum: replications, indifference: select?.indifference },
     );
     for (const design of designs) this.#checks.begin(design);
@@ -155,12 +158,12 @@ export class SweepEvaluator {
       return async () => {
         if (stage.size > 0) selector.update();
         const wanted = selector.wanted();
-        await forEachDesign(wanted, this.#options, async ({ design: point }) => {
-          observations[point] = (await group.open(point))?.accumulator ?? NO_OBSERVATIONS;
+        await forEachDesign(wanted, this.#options, async ({ design: number }) => {
+          observations[number] = (await group.open(number))?.accumulator ?? NO_OBSERVATIONS;
         });
         stage = new Map();
-        for (const { design: point, count } of signal?.aborted ? [] : wanted) {
-          const evaluation = group.evaluations.get(point);
+        for (const { design: number, count } of signal?.aborted ? [] : wanted) {
+          const evaluation = group.evaluations.get(number);
           if (evaluation !== undefined) stage.set(evaluation, evaluation.replications + count);
         }
         return stage;
@@ -168,10 +171,10 @@ export class SweepEvaluator {
     };
     const [results] = await this.#simulate({
       groups: [[...designs.keys()]],
-      evaluationOf: (point) => this.#evaluationOf(designs[point]),
+      evaluationOf: (number) => this.#evaluationOf(designs[number]),
       stoppingRule,
       finish: ({ evaluations }) =>
-        Promise.all(designs.map((design, point) => this.#finish(design, evaluations.get(point)))),
+        Promise.all(designs.map((design, number) => this.#finish(design, evaluations.get(number)))),
     });
     return { results, replications, choice: undecidedIfUnseenFailuresMatter(selector.choice(), results) };
   }
@@ -182,21 +185,21 @@ export class SweepEvaluator {
 
   /** Returns the designs that cannot carry their load after a failure that they must survive. */
   async overloaded(): Promise<OverloadsByDesign> {
-    const points = [...this.#sweep.candidates.keys()];
-    const found = await forEachDesign(points, this.#options, (point) => this.#overloadOf(point));
-    return new Map(found.flatMap((overload, point) => (overload ? [[point, overload]] : [])));
+    const designs = [...this.#sweep.summaries.keys()];
+    const found = await forEachDesign(designs, this.#options, (number) => this.#overloadOf(number));
+    return new Map(found.flatMap((overload, number) => (overload ? [[number, overload]] : [])));
   }
 
   async recommend(
-    points: readonly SimulatedDesign[],
+    designs: readonly SimulatedDesign[],
   ): Promise<Pick<SweepOutcome, "overloaded" | "recommendation" | "tradeOffs">> {
-    const overloaded = await this.#overloadedAmongCheapest(points);
-    if (points.every(({ replications }) => replications === 0)) return { overloaded, tradeOffs: [] };
+    const overloaded = await this.#overloadedAmongCheapest(designs);
+    if (designs.every(({ replications }) => replications === 0)) return { overloaded, tradeOffs: [] };
     const result: StudyResult<SimulatedDesign> = {
       study: this.study,
-      designs: points,
-      modelOf: (point) => this.#sweep.designOf(point).model,
-      overloadOf: (point) => this.#sureOverloadOf(point),
+      designs,
+      modelOf: (number) => this.#sweep.designOf(number).model,
+      overloadOf: (number) => this.#sureOverloadOf(number),
     };
     const ranker = new SweepRanker(this.#sweep, result, this.#options.confidence);
     const recommendation = await decideAmongCapable(
@@ -212,13 +215,13 @@ export class SweepEvaluator {
   }
 
   /** Checks each structure once. After an interruption, which stops the workers, it uses this thread. */
-  #sureOverloadOf(point: number): Promise<DesignOverload | undefined> {
-    const key = this.#sweep.structures[point];
+  #sureOverloadOf(number: number): Promise<DesignOverload | undefined> {
+    const key = this.#sweep.structures[number];
     const found =
       this.#overloads.get(key) ??
-      this.#overloadOf(point).then((overload) =>
+      this.#overloadOf(number).then((overload) =>
         overload === undefined && this.#options.signal?.aborted
-          ? findFirstOverload(this.#sweep.designOf(point).model, this.study.judgedOf(point))
+          ? findFirstOverload(this.#sweep.designOf(number).model, this.study.judgedOf(number))
           : overload,
       );
     this.#overloads.set(key, found);
@@ -232,36 +235,36 @@ export class SweepEvaluator {
   async #overloadedAmongCheapest(
     results: readonly SweepDesignResult[],
   ): Promise<Map<number, DesignOverload>> {
-    const costs = this.#sweep.candidates.map(({ cost }) => cost?.total);
+    const costs = this.#sweep.summaries.map(({ cost }) => cost?.total);
     const overloaded = new Map<number, DesignOverload>();
     if (new Set(costs).size === 1) return overloaded;
     const meeting = [...results.keys()].filter(
-      (point) =>
-        costs[point] !== undefined &&
-        overallVerdict(results[point].services.flatMap(({ thresholds }) => thresholds)) === "met",
+      (number) =>
+        costs[number] !== undefined &&
+        overallVerdict(results[number].services.flatMap(({ thresholds }) => thresholds)) === "met",
     );
-    for (const point of meeting.sort((a, b) => Number(costs[a]) - Number(costs[b]))) {
-      const overload = await this.#sureOverloadOf(point);
+    for (const number of meeting.sort((a, b) => Number(costs[a]) - Number(costs[b]))) {
+      const overload = await this.#sureOverloadOf(number);
       if (overload === undefined) break;
-      overloaded.set(point, overload);
+      overloaded.set(number, overload);
     }
     return overloaded;
   }
 
   /** Saves one shard as checkpoints. A shard is a contiguous range of the first stages of all designs. */
   async simulateShard(shard: Shard): Promise<void> {
-    const { length } = this.#sweep.candidates;
-    const points = [...this.#sweep.candidates.keys()].filter(
-      (point) =>
-        point * shard.of < shard.number * length && (point + 1) * shard.of > (shard.number - 1) * length,
+    const { length } = this.#sweep.summaries;
+    const designs = [...this.#sweep.summaries.keys()].filter(
+      (number) =>
+        number * shard.of < shard.number * length && (number + 1) * shard.of > (shard.number - 1) * length,
     );
-    await forEachDesign(points, this.#options, async (point) => {
-      const sampling = await this.#preparer.prepare(this.#preparer.compile(point));
+    await forEachDesign(designs, this.#options, async (number) => {
+      const sampling = await this.#preparer.prepare(this.#preparer.compile(number));
       if (sampling === undefined) return;
       const size = firstStageSize(sampling, this.#options);
       const all = shardRange(shard, length * size);
-      const first = Math.max(0, all.first - point * size);
-      const count = Math.min(size, all.first + all.count - point * size) - first;
+      const first = Math.max(0, all.first - number * size);
+      const count = Math.min(size, all.first + all.count - number * size) - first;
       const work = { busy: 0, simulated: 0, replications: 0 };
       await deliverReplicationsInOrder(
         sampling.runner,
@@ -270,16 +273,16 @@ export class SweepEvaluator {
           work.busy += busy;
           work.simulated += busy > 0 ? to - from : 0;
           work.replications += to - from;
-          this.#progress.add(point, to - from, count, work);
+          this.#progress.add(number, to - from, count, work);
         },
         this.#options,
       );
     });
   }
 
-  #overloadOf(point: number): Promise<DesignOverload | undefined> {
-    const { threads } = this.#preparer.compile(point);
-    return unlessAborted(threads.overload(this.study.judgedOf(point)), this.#options.signal);
+  #overloadOf(number: number): Promise<DesignOverload | undefined> {
+    const { threads } = this.#preparer.compile(number);
+    return unlessAborted(threads.overload(this.study.judgedOf(number)), this.#options.signal);
   }
 
   async #finish(
@@ -287,15 +290,15 @@ export class SweepEvaluator {
     evaluation?: SweepEvaluation,
     replications?: number,
   ): Promise<SweepDesignResult> {
-    if (evaluation?.simulated === 0 && this.#job.checkpoints.wasSavedEarlier(design.point)) this.reused++;
-    if (evaluation && this.#job.checkpoints.wasSavedEarlier(design.point))
+    if (evaluation?.simulated === 0 && this.#job.checkpoints.wasSavedEarlier(design.number)) this.reused++;
+    if (evaluation && this.#job.checkpoints.wasSavedEarlier(design.number))
       this.kept += evaluation.replications - evaluation.simulated;
     this.events += evaluation?.events ?? 0;
     const { isUncertain } = this.#options;
     const result = await this.#checks.finish(design, evaluation, { replications, isUncertain });
     if (!evaluation?.replications) return result;
     const isListed = listsEveryDesign(this.#sweep.design.method.kind);
-    return { ...result, ...this.study.samplesOf(design.point, evaluation.accumulator, isListed) };
+    return { ...result, ...this.study.samplesOf(design.number, evaluation.accumulator, isListed) };
   }
 
   async #evaluationOf(design: SweepDesign): Promise<SweepEvaluation | undefined> {
@@ -309,12 +312,12 @@ export class SweepEvaluator {
     if ((await unlessAborted(Promise.all(searches), this.#options.signal)) === undefined) return undefined;
     const accumulator = new DesignAccumulator({
       model: summarizeModel(design.model, sampling.runner.plan, sampling.prescanned),
-      watched: this.study.reportedOf(design.point),
+      watched: this.study.reportedOf(design.number),
       leastReplications: Math.max(
         leastReplicationsOf(sampling, design.model),
         design.model.unknowns ? PARAMETER_SAMPLE_HALF_COUNT : 0,
       ),
-      judged: this.study.judgedOf(design.point),
+      judged: this.study.judgedOf(design.number),
       unshared: this.study.unshared,
       uncertainty: parameterUncertaintyOf(this.#options.seed, design.model),
     });

@@ -24,15 +24,15 @@ import {
 } from "../designs/reference-designs.ts";
 import type { CompiledDesign, ValidatedSweep } from "../outcome.ts";
 import { canonicalValueKey } from "../parameters/parameter.ts";
-import { checkpointedTablesOf } from "./point-record.ts";
+import { checkpointedTablesOf } from "./design-accumulator.ts";
 
 export interface SweepDesign extends CompiledDesign, PooledDesign {
-  readonly point: number;
+  readonly number: number;
   readonly changes: DesignChanges;
 }
 
 /** Receives the progress of the pilots that the design `point` has started. */
-type TuningListener = (progress: Progress, point: number) => void;
+type TuningListener = (progress: Progress, number: number) => void;
 
 /** The number of structural and rounded designs that stay compiled. */
 const REFERENCES_KEPT = 4;
@@ -63,17 +63,17 @@ export class SweepPreparer {
   }
 
   compile(
-    point: number,
-    changes: DesignChanges = overridesOfDesign(this.#sweep.parameters, this.#sweep.design.points[point]),
+    number: number,
+    changes: DesignChanges = overridesOfDesign(this.#sweep.parameters, this.#sweep.design.points[number]),
   ): SweepDesign {
-    const design = this.#sweep.designOf(point, changes);
+    const design = this.#sweep.designOf(number, changes);
     const tables = checkpointedTablesOf(design.model).tables.map(({ name }) => name);
-    return { ...design, point, changes, threads: this.#pool.runner(design.model, { tables }) };
+    return { ...design, number, changes, threads: this.#pool.runner(design.model, { tables }) };
   }
 
   /** Returns the sampling of `design`, with its checkpoints, or undefined if its pilot is interrupted. */
   async prepare(design: SweepDesign): Promise<SamplingSetup | undefined> {
-    const { model, threads, point } = design;
+    const { model, threads, number } = design;
     const structure = this.#referenceOf(design, structuralChanges(design.changes));
     const choice = this.#options.method === "plain" ? {} : await this.#pilot(design, structure);
     if (choice === undefined) return undefined;
@@ -88,7 +88,7 @@ export class SweepPreparer {
       return outages.map((outage) => ({ ...outage, seconds: errors.duration * outage.seconds }));
     };
     const sampling = await prepareSampling({ ...threads, prescan }, choice, this.#options);
-    const stored = { number: point, seed: this.#options.seed, model, ...checkpointedTablesOf(model) };
+    const stored = { number: number, seed: this.#options.seed, model, ...checkpointedTablesOf(model) };
     return { ...sampling, runner: this.#job.withCheckpoints(sampling.runner, stored) };
   }
 
@@ -98,7 +98,7 @@ export class SweepPreparer {
       ...this.#alsoRounded,
     ]);
     const rounded = this.#referenceOf(design, changes);
-    const options = { ...this.#options, onProgress: (now: Progress) => this.#onTuning(now, design.point) };
+    const options = { ...this.#options, onProgress: (now: Progress) => this.#onTuning(now, design.number) };
     const common = await pilotDesign(structure, options, this.#job);
     const isCommon =
       rounded === structure || simulationKeyOf(rounded.model) === simulationKeyOf(structure.model);
@@ -118,7 +118,7 @@ export class SweepPreparer {
       JSON.stringify(forcibleFailureClasses(model).map(({ name, members }) => [name, members]));
     try {
       const key = canonicalValueKey([design.resolved.name, changes]);
-      const reference = this.#references.use(key, () => this.compile(design.point, changes));
+      const reference = this.#references.use(key, () => this.compile(design.number, changes));
       return classesOf(reference) === classesOf(design) ? reference : design;
     } catch (error) {
       if (error instanceof ScenarioError) return design;

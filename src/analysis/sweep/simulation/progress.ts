@@ -47,25 +47,25 @@ export class SweepProgress {
   }
 
   /** Records that the design `point` has finished `count` more of its `planned` replications. */
-  add(point: number, count: number, planned: number, { busy, simulated, replications }: DesignWork): void {
+  add(number: number, count: number, planned: number, { busy, simulated, replications }: DesignWork): void {
     const seconds = busy / this.#workers;
     const left = (seconds * (planned - replications)) / Math.max(1, simulated);
-    this.#forecast.update(point, seconds - (this.#seconds.get(point) ?? 0), left);
-    this.#seconds.set(point, seconds);
+    this.#forecast.update(number, seconds - (this.#seconds.get(number) ?? 0), left);
+    this.#seconds.set(number, seconds);
     if (this.#planned.size === 0) this.#each = planned;
     this.#simulatingSince = Math.min(this.#simulatingSince, performance.now());
-    this.#total += planned - (this.#planned.get(point) ?? 0);
-    this.#planned.set(point, planned);
+    this.#total += planned - (this.#planned.get(number) ?? 0);
+    this.#planned.set(number, planned);
     this.#share += ((1 - this.#share) * count) / (this.#of - this.#done + 1);
     this.#done += count;
     this.#reportReplications();
   }
 
   /** Reports the pilot that has advanced furthest, until the first design has replications. */
-  tune(point: number, progress: Progress): void {
+  tune(number: number, progress: Progress): void {
     const { secondsLeft = 0, of, done } = progress;
     // The pilot's forecast covers its remaining replications, and about as many as a design plans.
-    this.#forecast.update(point, secondsLeft / (of - done + this.#each), secondsLeft);
+    this.#forecast.update(number, secondsLeft / (of - done + this.#each), secondsLeft);
     if (this.#done > 0) this.#reportReplications();
     else if (progress.done > this.#tuned) this.#report?.({ ...progress, secondsLeft: this.#secondsLeft });
     this.#tuned = Math.max(this.#tuned, progress.done);

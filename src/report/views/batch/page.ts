@@ -16,17 +16,18 @@ import {
 } from "../../document/document.ts";
 import type { BatchReportData } from "../../read/batch.ts";
 import type { ShellCommand } from "../../read/run-data.ts";
+import type { RunRow } from "../compare/design-rows.ts";
 import { isDrill } from "../period.ts";
 import { sloMarginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { replicationsText } from "../run/sentences.ts";
-import { downtimeCell, withConfidenceLevel } from "../services.ts";
+import { withConfidenceLevel } from "../services.ts";
+import { timeCell } from "../study/service-columns.ts";
 import { CHART_TONE_BY_VERDICT } from "../verdict.ts";
 import { engineVersionMismatchWarning, warningsSection } from "../warnings.ts";
 import { mostInfluentialParameterBlock, parameterEffectTables } from "./effects.ts";
 import {
   BATCH_SUMMARY_ROWS_MAX,
-  type BatchRow,
   batchHeadline,
   batchRows,
   batchSummary,
@@ -87,8 +88,8 @@ export function batchDocument(
  * scenarios gets its own heading, and the headings are sorted by the share of error budget used, largest
  * first. All other services come last. Runs with scripted faults are left out, because they have no rates.
  */
-function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
-  const downtimeOf = ({ service }: BatchRow): number => service.metrics.downtime_per_year.estimate;
+function downtimeFigure(rows: readonly RunRow[]): Figure | false {
+  const downtimeOf = ({ service }: RunRow): number => service.metrics.downtime_per_year.estimate;
   const rated = rows.filter(({ result }) => !isDrill(result));
   if (rated.length === 0) return false;
   const services = groupByKey(
@@ -123,16 +124,16 @@ function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
 /**
  * Returns the largest share of an error budget that any of `rows` uses, or -1 if none has an error budget.
  */
-function mostBudgetUsed(rows: readonly BatchRow[]): number {
+function mostBudgetUsed(rows: readonly RunRow[]): number {
   const shares = rows.map(({ service: { metrics } }) =>
     metrics.error_budget?.estimate ? metrics.downtime_per_year.estimate / metrics.error_budget.estimate : -1,
   );
   return Math.max(...shares);
 }
 
-function chartRow({ service }: BatchRow, label: string, group?: string): IntervalRow {
+function chartRow({ service, figures }: RunRow, label: string, group?: string): IntervalRow {
   const { metrics, objective } = service;
-  const { estimate: value, interval: detail } = downtimeCell(service);
+  const { estimate: value, interval: detail } = timeCell(figures);
   const verdict = objective && CHART_TONE_BY_VERDICT[objective.verdict];
   const reference = objective && metrics.error_budget?.estimate;
   return { ...metrics.downtime_per_year, label, group, value, detail, verdict, reference };

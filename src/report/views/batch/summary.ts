@@ -18,24 +18,21 @@ import {
   warningToneLine,
 } from "../../document/document.ts";
 import { costTable } from "../compare/costs.ts";
+import { DESIGN_COLUMN, type RunRow, runRowOf } from "../compare/design-rows.ts";
 import { largestCauseCell, sideBySideSection } from "../compare/side-by-side.ts";
 import { ONE_SCREEN_TABLE_ROWS_MAX, servicesThatFitTable } from "../compare/summary.ts";
 import { omittedCausesLine } from "../omissions.ts";
 import { areDrills, isDrill } from "../period.ts";
 import { quorumsOfRunsSection } from "../quorums.ts";
 import { rolloutsOfRunsSection } from "../rollouts.ts";
-import { errorBudgetRows, errorBudgetTable } from "../run/budgets.ts";
 import {
-  degradedCell,
-  downtimeCell,
   intervalUncertaintyKindsNote,
   omittedServicesLine,
-  scriptDegradedCell,
-  scriptDowntimeCell,
   serviceNameCell,
   servicesInDisplayOrder,
-  withConfidenceLevel,
 } from "../services.ts";
+import { degradedColumns, downtimeColumns } from "../study/service-columns.ts";
+import { sloRowsOf, sloTables } from "../study/slo-tables.ts";
 import {
   qualifiedVerdictCell,
   SLO_VERDICT_CELLS,
@@ -44,12 +41,6 @@ import {
   sloHeadline,
 } from "../verdict.ts";
 import { SIDE_BY_SIDE_SCENARIOS_MAX } from "../warnings.ts";
-
-/** One service of one scenario. */
-export interface BatchRow {
-  readonly result: Result;
-  readonly service: ServiceResult;
-}
 
 /**
  * The approximate row limit of a batch summary. Beyond it, services without a missed or undecided SLO may be
@@ -61,8 +52,10 @@ export const BATCH_SUMMARY_ROWS_MAX = 60;
  * Returns a row for each service of each run, limited to about `most` rows. Each scenario keeps its first
  * service in display order, and every service with a missed or undecided SLO.
  */
-export function batchRows(runs: readonly Result[], most = Infinity): BatchRow[] {
-  const all = runs.map((result) => servicesInDisplayOrder(result).map((service) => ({ result, service })));
+export function batchRows(runs: readonly Result[], most = Infinity): RunRow[] {
+  const all = runs.map((result) =>
+    servicesInDisplayOrder(result).map((service) => runRowOf(result, service)),
+  );
   const each = all.flat().length <= most ? Infinity : Math.max(1, Math.floor(most / runs.length));
   return all.flatMap((rows) => rows.filter(({ service }, i) => i < each || hasOpenSlo(service)));
 }
@@ -148,12 +141,11 @@ export function batchSummary(runs: readonly Result[], options: BatchSummaryOptio
   const leading = rows[0]?.service.name;
   return [
     verdictsTable(rows, options.links),
-    budgetsTable(rows),
+    rows.length > 0 && sloTables<RunRow>(runs[0].run, sloRowsOf(rows), [DESIGN_COLUMN]),
     comparableCosts(runs).map((comparable) => costTable(comparable, [])),
     text(
       runs.every(({ services }) => services.some(({ name }) => name === leading)) &&
         omittedCausesLine(runs, leading),
-      ...missedLines(runs),
       ...undecidedLines(runs),
       omittedServicesLine(batchRows(runs).length - rows.length, options.elsewhere),
       rows.length > 0 &&
@@ -166,7 +158,7 @@ export function batchSummary(runs: readonly Result[], options: BatchSummaryOptio
 }
 
 export function verdictsTable(
-  rows: readonly BatchRow[],
+  rows: readonly RunRow[],
   links?: ReadonlyMap<string, string>,
 ): TableBlock | undefined {
   if (rows.length === 0) return undefined;
@@ -174,35 +166,19 @@ export function verdictsTable(
     title: verdict === undefined ? "No SLO" : `SLO ${SLO_VERDICT_CELLS[verdict].estimate}`,
     rows: rows.filter(({ service }) => overallVerdict(service.thresholds) === verdict),
   }));
-  const scenarioCell = ({ result }: BatchRow): Cell => {
+  const scenarioCell = ({ result }: RunRow): Cell => {
     const { name } = result.run.scenario;
     return { estimate: name, interval: "", href: links?.get(name) };
   };
   return groupedTable("Each service in each scenario", groups, [
-    ["scenario", scenarioCell],
+    ["design", scenarioCell],
     ["service", ({ result, service }) => serviceNameCell(result, service)],
     ["SLO", sloCell],
-    [
-      numericColumn(withConfidenceLevel("downtime per year", rows[0].result.run)),
-      ({ result, service }) => !isDrill(result) && downtimeCell(service),
-    ],
-    [
-      numericColumn("downtime per drill"),
-      ({ result, service }) => isDrill(result) && scriptDowntimeCell(service),
-    ],
-    [numericColumn("degraded per year"), ({ result, service }) => !isDrill(result) && degradedCell(service)],
-    [
-      numericColumn("degraded per drill"),
-      ({ result, service }) => isDrill(result) && scriptDegradedCell(service),
-    ],
+    ...downtimeColumns(rows[0].result.run),
+    ...degradedColumns(rows[0].result.run, rows),
     [
       numericColumn("chance of data loss per year"),
-      ({
-        result,
-        service: {
-          metrics: { chance_of_data_loss: chance },
-        },
-      }) => !isDrill(result) && chance && formatRareChance(chance).estimate,
+      ({ figures: { recovery } }) => recovery.lossChance && formatRareChance(recovery.lossChance).estimate,
     ],
     [
       { title: "main root cause", isOptional: true },
@@ -215,47 +191,13 @@ export function verdictsTable(
  * Returns the SLO cell of a row: the target if the service has one SLO, or a short summary of the verdicts if
  * it has several.
  */
-function sloCell({ service }: BatchRow): Cell | undefined {
+function sloCell({ service }: RunRow): Cell | undefined {
   const cell = qualifiedVerdictCell(service);
   if (cell === undefined) return undefined;
   const doubt = hasReversibleVerdict(service) ? cell.interval : "";
   const [first, ...others] = service.thresholds;
   const target = shortSloTargetText(first) ?? (first.measure === "years" ? "yearly" : "per window");
   return { estimate: others.length > 0 ? cell.estimate : target, interval: doubt, tone: cell.tone };
-}
-
-/**
- * Returns a table of the error budgets of SLOs that have a window, exclude maintenance or apply only in
- * certain hours. Runs with scripted faults are left out, because they have no rates.
- */
-function budgetsTable(rows: readonly BatchRow[]): TableBlock | undefined {
-  const budgets = rows
-    .filter(({ result }) => !isDrill(result))
-    .flatMap(({ result, service }) =>
-      errorBudgetRows([service]).map((row) => ({
-        ...row,
-        label: `${result.run.scenario.name}: ${row.label}`,
-      })),
-    );
-  return budgets.length === 0 ? undefined : errorBudgetTable(budgets, rows[0].result.run);
-}
-
-/** Names the missed SLOs whose target the table cannot show, with one line for each target. */
-function missedLines(runs: readonly Result[]): TextLine[] {
-  const missed = batchRows(runs).flatMap(({ result, service: { name, thresholds } }) =>
-    thresholds
-      .filter(
-        (slo) => slo.verdict === "missed" && (shortSloTargetText(slo) === undefined || thresholds.length > 1),
-      )
-      .map(({ words }) => ({
-        claim: `${name} misses its SLO of ${words}`,
-        scenario: result.run.scenario.name,
-      })),
-  );
-  return groupByKey(missed, ({ claim }) => claim).map(([claim, found]) => {
-    const names = found.map(({ scenario }) => scenario);
-    return { text: `In ${formatAbridgedNameList(names, Infinity)}: ${claim}.`, tone: "bad" };
-  });
 }
 
 function undecidedReasonsOf(runs: readonly Result[]): { name: string; reason: string }[] {

@@ -1,10 +1,10 @@
-/** Formats the change in a metric between a variant and the baseline. */
+/** Formats the change in a metric between a design and the baseline. */
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { formatRoughChance, formatRoughInterval, type UnitScale } from "../../../text/format/rough.ts";
 import type { Cell } from "../../document/document.ts";
 
-/** The wording of each verdict on a difference between variants, in all output formats. */
+/** The wording of each verdict on a difference between designs, in all output formats. */
 export const DIFFERENCE_VERDICT_WORDING = {
   better: { estimate: "better", interval: "", tone: "good" },
   worse: { estimate: "worse", interval: "", tone: "bad" },
@@ -13,7 +13,7 @@ export const DIFFERENCE_VERDICT_WORDING = {
   alike: { estimate: "identical", interval: "", tone: undefined },
 } as const satisfies Record<Difference["verdict"], Cell>;
 
-/** Finds the difference between variant `name` and the baseline among `pairs` of one service and metric. */
+/** Finds the difference between design `name` and the baseline among `pairs` of one service and metric. */
 export function differenceFromBaseline(pairs: readonly Difference[], name: string): Difference | undefined {
   return pairs.find(({ variant, than }) => variant === name && than === pairs[0].than);
 }
@@ -28,7 +28,7 @@ export function mapEstimate({ estimate, lower, upper }: Estimate, map: (value: n
 }
 
 /**
- * Formats how much variant `name` differs from the baseline in the metric of `pairs`, such as downtime.
+ * Formats how much design `name` differs from the baseline in the metric of `pairs`, such as downtime.
  * `factor` rescales the difference, for example from per year to per simulated period.
  */
 export function baselineDifferenceCell(
@@ -53,7 +53,7 @@ export function baselineDifferenceCell(
 }
 
 /**
- * Formats the share of parameter samples in which variant `name` beats the baseline. Returns undefined if no
+ * Formats the share of parameter samples in which design `name` beats the baseline. Returns undefined if no
  * parameter samples were drawn.
  */
 export function chanceOfBeatingBaselineText(pairs: readonly Difference[], name: string): string | undefined {

@@ -1,4 +1,4 @@
-/** The conclusion of a comparison: which variant is better, by how much, and with what confidence. */
+/** The conclusion of a comparison: which design is better, by how much, and with what confidence. */
 
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
@@ -14,28 +14,28 @@ import { areDrills, inPeriod } from "../period.ts";
 import { wholePercentChanceText } from "./change.ts";
 import { extraDataLossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import { differencesInMetric, PairwiseDifferences } from "./variant-pairs.ts";
+import { differencesInMetric, PairwiseDifferences } from "./design-pairs.ts";
 
-/** The ranking of the variants by one measure of a service, such as its downtime. */
-export interface VariantRanking {
-  /** Whether one variant beats all others (`best`), only some pairs differ (`some`), or none do (`none`). */
+/** The ranking of the designs by one measure of a service, such as its downtime. */
+export interface DesignRanking {
+  /** Whether one design beats all others (`best`), only some pairs differ (`some`), or none do (`none`). */
   readonly kind: "best" | "some" | "none";
-  /** The best variant, if there is one. */
+  /** The best design, if there is one. */
   readonly best?: string;
-  /** The variants that are worse than at least one other. It is set only if `kind` is `some`. */
+  /** The designs that are worse than at least one other. It is set only if `kind` is `some`. */
   readonly beaten?: readonly string[];
   readonly sentences: readonly string[];
 }
 
-/** The ranking of the variants by a service's total downtime, and by other measures where they apply. */
-export interface Conclusion extends VariantRanking {
+/** The ranking of the designs by a service's total downtime, and by other measures where they apply. */
+export interface Conclusion extends DesignRanking {
   readonly service: string;
-  /** The ranking by infrastructure downtime. It is set if the variants differ only in infrastructure. */
-  readonly infrastructure?: VariantRanking;
-  /** The ranking by degraded time. It is set if the service was degraded in any variant. */
-  readonly degraded?: VariantRanking;
-  /** The ranking by the data lost per year. It is set if the service lost data in any variant. */
-  readonly data_loss?: VariantRanking;
+  /** The ranking by infrastructure downtime. It is set if the designs differ only in infrastructure. */
+  readonly infrastructure?: DesignRanking;
+  /** The ranking by degraded time. It is set if the service was degraded in any design. */
+  readonly degraded?: DesignRanking;
+  /** The ranking by the data lost per year. It is set if the service lost data in any design. */
+  readonly data_loss?: DesignRanking;
 }
 
 export function conclusionsOfRuns(runs: readonly Result[], differences: readonly Difference[]): Conclusion[] {
@@ -53,7 +53,7 @@ function perPeriodOf({ unit }: Difference): string {
   return unit === PER_DRILL ? "per drill" : "per year";
 }
 
-/** Returns the services that had no outage in any variant. */
+/** Returns the services that had no outage in any design. */
 export function servicesNeverDown(runs: readonly Pick<Result, "services">[]): Set<string> {
   const services = runs.flatMap((run) => run.services);
   const down = services.filter(({ metrics }) => metrics.availability.estimate < 1).map(({ name }) => name);
@@ -75,7 +75,7 @@ export function downtimeConclusionsByService(
     const infrastructure = pairs("infrastructure_downtime_per_year");
     const degraded = pairs("degraded_per_year");
     const lost = pairs("data_lost_per_year");
-    const qualified = (ranking: VariantRanking): VariantRanking => ({
+    const qualified = (ranking: DesignRanking): DesignRanking => ({
       ...ranking,
       sentences: [
         ...ranking.sentences,
@@ -97,17 +97,17 @@ export function downtimeConclusionsByService(
   });
 }
 
-/** Returns the `variants` that no other variant beats in `ranking`. */
-function unbeatenVariants({ best, beaten = [] }: VariantRanking, variants: readonly string[]): string[] {
+/** Returns the `variants` that no other design beats in `ranking`. */
+function unbeatenVariants({ best, beaten = [] }: DesignRanking, variants: readonly string[]): string[] {
   return best === undefined ? variants.filter((variant) => !beaten.includes(variant)) : [best];
 }
 
 /**
- * Returns a sentence for each variant that is unbeaten in `ranking`, but leaves `service` degraded for longer
- * than another variant does.
+ * Returns a sentence for each design that is unbeaten in `ranking`, but leaves `service` degraded for longer
+ * than another design does.
  */
 function degradedCaveats(
-  ranking: VariantRanking,
+  ranking: DesignRanking,
   variants: readonly string[],
   service: string,
   differences: readonly Difference[],
@@ -123,9 +123,9 @@ function degradedCaveats(
   });
 }
 
-/** Returns a sentence for each unbeaten variant in `ranking` that loses more data than another variant. */
+/** Returns a sentence for each unbeaten design in `ranking` that loses more data than another design. */
 function lossCaveats(
-  ranking: VariantRanking,
+  ranking: DesignRanking,
   variants: readonly string[],
   losses: readonly Difference[],
 ): string[] {
@@ -139,7 +139,7 @@ function lossCaveats(
   });
 }
 
-function neverDownRanking({ variants, first }: PairwiseDifferences): VariantRanking {
+function neverDownRanking({ variants, first }: PairwiseDifferences): DesignRanking {
   const replications = formatCount(first.replications);
   const sentence = `The service had no outage in ${replications} replications of ${joined(variants, "or")}.`;
   return { kind: "none", sentences: [sentence] };
@@ -156,7 +156,7 @@ const MEASURES: Readonly<Record<string, string>> = {
   infrastructure_downtime_per_year: "infrastructure downtime",
 };
 
-function rank(pairwise: PairwiseDifferences): VariantRanking {
+function rank(pairwise: PairwiseDifferences): DesignRanking {
   const { variants } = pairwise;
   const others = (variant: string) => variants.filter((other) => other !== variant);
   const best = variants.find((variant) =>
@@ -199,7 +199,7 @@ function confidenceText({ confidence }: Difference): string {
   return `with ${formatExactPercent(confidence)} confidence`;
 }
 
-/** Describes the variants listed in `open`, none of which is better than another. */
+/** Describes the designs listed in `open`, none of which is better than another. */
 function openSentences(pairwise: PairwiseDifferences, open: readonly string[]): string[] {
   if (open.length < 2) return [];
   const pairs = open.flatMap((a, i) => open.slice(i + 1).flatMap((b) => pairwise.between(a, b) ?? []));

@@ -1,9 +1,8 @@
-/** The total cost of each variant, and the break-even price of the more expensive ones. */
+/** The total cost of each design, and the break-even price of the more expensive ones. */
 
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import { unsharedPricedServices } from "../../../analysis/study/differences/shared-prices.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
-import { isAgreed } from "../../../statistics/qualifiers.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import {
@@ -17,13 +16,15 @@ import {
 import { formatPeriodLength } from "../../../text/format/span.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import { formatWarningMessage } from "../../../warnings/catalog.ts";
-import { type Cell, numericColumn, type TableBlock, table } from "../../document/document.ts";
+import { numericColumn, type TableBlock, table } from "../../document/document.ts";
+import { figuresOfService } from "../../read/design-service.ts";
 import { isMissingPriceWarning, missingPriceSentences } from "../missing-price.ts";
 import { areDrills, inPeriod, perPeriod } from "../period.ts";
-import { withConfidenceLevel } from "../services.ts";
+import { costColumns, costUnitOf, hasExactCosts } from "../study/cost-columns.ts";
 import { baselineDifferenceCell, mapEstimate, wholePercentChanceText } from "./change.ts";
 import { extraDataLossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { type ExtraDegradedTime, servicesDegradedLonger } from "./degraded.ts";
+import { DESIGN_COLUMN } from "./design-rows.ts";
 
 export function costTable(
   runs: readonly Result[],
@@ -34,33 +35,26 @@ export function costTable(
   const scale = moneyScale(cost.currency);
   const pairs = differences.filter(({ metric }) => metric === "cost_in_all");
   const unshared = unsharedServicesOf(runs, differences);
-  return table("The cost of each variant", runs, [
-    [differences.length > 0 ? "variant" : "scenario", ({ run }) => run.scenario.name],
-    [
-      numericColumn(`cost over ${formatPeriodLength(cost.period_s)}`),
-      (result) => formatRoughValue(priceOf(result), scale, 3),
-    ],
-    [
-      numericColumn(withConfidenceLevel("cost including downtime", runs[0].run)),
-      (result) => {
-        const downtime = sharedOutageCostOf(result, unshared);
-        const total = downtime && mapEstimate(downtime, (loss) => priceOf(result) + loss);
-        return total && costCellOf(formatRoughInterval(total, scale), [result]);
-      },
-    ],
+  const rows = runs.map((result) => {
+    const outages = sharedOutageCostOf(result, unshared);
+    return {
+      design: result.run.scenario.name,
+      cost: priceOf(result),
+      totalCost: outages && mapEstimate(outages, (loss) => priceOf(result) + loss),
+      services: result.services.map((service) => figuresOfService(result, service)),
+    };
+  });
+  return table("The cost of each design", rows, [
+    DESIGN_COLUMN,
+    ...costColumns(runs[0].run, costUnitOf(rows, cost.currency, cost.period_s)),
     [
       numericColumn("change vs\u00a0baseline"),
-      (result) =>
-        costCellOf(baselineDifferenceCell(pairs, result.run.scenario.name, scale), [runs[0], result]),
+      (row) => {
+        const cell = baselineDifferenceCell(pairs, row.design, scale);
+        return cell && [rows[0], row].every(hasExactCosts) ? { ...cell, interval: "" } : cell;
+      },
     ],
   ]);
-}
-
-/** Drills whose replications all agree have no interval. */
-function costCellOf(cell: Cell | undefined, results: readonly Result[]): Cell | undefined {
-  const agree = ({ services }: Result): boolean =>
-    services.every(({ metrics }) => isAgreed(metrics.downtime_per_year));
-  return cell && areDrills(results) && results.every(agree) ? { ...cell, interval: "" } : cell;
 }
 
 /** Scenarios that merely stand side by side have no differences, and keep all their services. */
@@ -107,7 +101,7 @@ function priceOf({ run }: Result): number {
 }
 
 /**
- * Returns a sentence for each variant whose cost differs from the baseline's, on whether the more expensive
+ * Returns a sentence for each design whose cost differs from the baseline's, on whether the more expensive
  * of the two pays off. If the scenario gives no cost of downtime, the sentence states the break-even cost per
  * hour of `service` downtime.
  */
@@ -129,7 +123,7 @@ export function breakEvenLines(
     differences.find(
       ({ variant, than, metric }) => variant === name && than === baseline.name && metric === "cost_in_all",
     )?.estimate ?? price - baseline.price;
-  // A variant without a price must beat the cheapest one that has all its prices, and could replace it.
+  // A design without a price must beat the cheapest one that has all its prices, and could replace it.
   const [rival] = [baseline, ...others]
     .filter(({ missing }) => missing.length === 0)
     .sort((a, b) => Number(a.isMissed) - Number(b.isMissed) || excessOf(a) - excessOf(b));
@@ -207,7 +201,7 @@ function lossText(
 /**
  * Returns text that says whether spending `extra` pays off. `avoided` is the downtime cost saved, which is
  * the break-even price. `chance` is the probability of paying off, or NaN if no parameter is uncertain.
- * `isPartial` means that the variants also differ in degraded time or data loss, so the text says that its
+ * `isPartial` means that the designs also differ in degraded time or data loss, so the text says that its
  * verdict covers only downtime.
  */
 function breakEvenPrice(

@@ -6,7 +6,7 @@ import {
   formatRoughInterval,
   joinEstimateAndInterval,
 } from "../../../text/format/rough.ts";
-import { PairwiseDifferences } from "./variant-pairs.ts";
+import { PairwiseDifferences } from "./design-pairs.ts";
 
 /** The smallest additional data loss that adds a caveat to a conclusion, in seconds of writes per year. */
 const MENTIONED_MIN = 1;

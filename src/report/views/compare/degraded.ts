@@ -1,24 +1,18 @@
-/** The degraded time of each variant, and the caveats that it adds to conclusions about downtime and cost. */
+/** The degraded time of each design, and the caveats that it adds to conclusions about downtime and cost. */
+
 import { SIDE_EFFECTS } from "../../../analysis/study/decision/thresholds.ts";
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import { DEGRADED_SHOWN_MIN } from "../services.ts";
+import { isNotablyDegraded } from "../study/service-columns.ts";
 import { mapEstimate } from "./change.ts";
-import { PairwiseDifferences } from "./variant-pairs.ts";
+import { PairwiseDifferences } from "./design-pairs.ts";
+import { rowsOfService } from "./design-rows.ts";
 
-/**
- * Returns whether the named service was degraded for at least `DEGRADED_SHOWN_MIN` seconds per year in any of
- * `runs`.
- */
 export function isDegradedInAnyRun(runs: readonly Result[], service: string): boolean {
-  return runs.some(({ services }) =>
-    services.some(
-      ({ name, metrics }) =>
-        name === service && (metrics.degraded_per_year?.estimate ?? 0) >= DEGRADED_SHOWN_MIN,
-    ),
-  );
+  return rowsOfService(runs, service).some(({ figures }) => isNotablyDegraded(figures));
 }
 
 export interface ExtraDegradedTime {

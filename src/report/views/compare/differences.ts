@@ -1,4 +1,4 @@
-/** The paired differences between variants: a chart against the baseline, and a table of all pairs. */
+/** The paired differences between designs: a chart against the baseline, and a table of all pairs. */
 
 import {
   COMPARED_DATA_LOSS_METRICS,
@@ -30,7 +30,7 @@ import {
 import { withConfidenceLevel } from "../services.ts";
 import { DIFFERENCE_VERDICT_WORDING } from "./change.ts";
 import { conclusionsOfRuns } from "./conclusion.ts";
-import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric, leadingMetric } from "./design-pairs.ts";
 
 const CHART_VERDICTS = {
   better: "good",
@@ -41,7 +41,7 @@ const CHART_VERDICTS = {
 } as const;
 
 /**
- * Charts each variant's change in downtime from the baseline. The chart uses either total or infrastructure
+ * Charts each design's change in downtime from the baseline. The chart uses either total or infrastructure
  * downtime, whichever `leadingMetric` chooses for the first of `services`. It omits services for which
  * `leadingMetric` chooses differently.
  */
@@ -93,7 +93,7 @@ function pairName({ variant, than }: Difference): string {
   return `${variant} vs ${than}`;
 }
 
-/** With more variants than this, the table compares each only with the baseline. */
+/** With more designs than this, the table compares each only with the baseline. */
 const ALL_PAIRS_MAX = 5;
 
 export function differencesSection({ runs, differences }: ComparedRuns): Section | undefined {
@@ -115,7 +115,7 @@ export function differencesSection({ runs, differences }: ComparedRuns): Section
     })),
   );
   return section(
-    { id: "differences", title: "Differences", summary: "Each pair of variants", fold: "screen" },
+    { id: "differences", title: "Differences", summary: "Each pair of designs", fold: "screen" },
     text(
       ...conclusionsOfRuns(runs, differences).flatMap(({ service, infrastructure, degraded, sentences }) => [
         infrastructure && `${service}, infrastructure only: ${infrastructure.sentences.join(" ")}`,
@@ -123,7 +123,7 @@ export function differencesSection({ runs, differences }: ComparedRuns): Section
         degraded && `${service}, degraded time: ${degraded.sentences.join(" ")}`,
       ]),
     ),
-    groupedTable("Differences between variants", groups, [
+    groupedTable("Differences between designs", groups, [
       ["pair", pairName],
       [numericColumn(withConfidenceLevel("difference", { confidence })), changeText],
       ["verdict", ({ verdict }) => DIFFERENCE_VERDICT_WORDING[verdict]],
@@ -139,10 +139,9 @@ export function differencesSection({ runs, differences }: ComparedRuns): Section
     ]),
     text(
       quietLine(
-        `All variants use common random numbers, so a component with the same name fails at the same times in each. That reduces the variance of a difference. The intervals of one service and metric hold jointly with ${formatExactPercent(confidence)} confidence.`,
+        `All designs use common random numbers, so a component with the same name fails at the same times in each. That reduces the variance of a difference. The intervals of one service and metric hold jointly with ${formatExactPercent(confidence)} confidence.`,
       ),
-      !hasAllPairs &&
-        quietLine(`Each variant is compared with ${baseline}. differences.arrow has all pairs.`),
+      !hasAllPairs && quietLine(`Each design is compared with ${baseline}. differences.arrow has all pairs.`),
     ),
   );
 }

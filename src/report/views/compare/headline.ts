@@ -1,4 +1,4 @@
-/** The answer of a comparison: which variant to build, and why. */
+/** The answer of a comparison: which design to build, and why. */
 
 import type { ComparisonRecommendation } from "../../../analysis/compare/choice.ts";
 import { chosenDesignsOf, leadersOf, restsOnCosts } from "../../../analysis/study/decision/decide.ts";
@@ -17,7 +17,7 @@ import {
 import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
 import { servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import type { ComparedRuns } from "./variant-pairs.ts";
+import type { ComparedRuns } from "./design-pairs.ts";
 
 const NAMES_MAX = 6;
 
@@ -27,7 +27,7 @@ export function comparisonAnswer(compared: ComparedRuns): { title: string; sente
   if (recommendation === undefined) {
     const title =
       runs.length < 2
-        ? "Nothing was compared, because fewer than two variants finished"
+        ? "Nothing was compared, because fewer than two designs finished"
         : `Comparison of ${namesOf(runs, [...runs.keys()], "and")}`;
     return { title, sentences: [] };
   }

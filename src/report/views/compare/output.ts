@@ -30,10 +30,10 @@ import { type PrintableRun, type RunOutputOptions, warningLinesToPrint } from ".
 import { sloMarginsSection } from "../run/plausible-range.ts";
 import { replicationsText } from "../run/sentences.ts";
 import { warningsOfRuns, withInterruptionOfUnfinished } from "../warnings.ts";
+import type { ComparedRuns } from "./design-pairs.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { comparisonSummary, ONE_SCREEN_TABLE_ROWS_MAX } from "./summary.ts";
-import type { ComparedRuns } from "./variant-pairs.ts";
 
 export interface SeveralRunsOutputInput {
   /**

@@ -19,15 +19,15 @@ import { YEARLY_DOWNTIME_HEADING, yearlyDowntimeFigure } from "../run/years.ts";
 import { servicesToChart } from "../services.ts";
 import { sloHeadline } from "../verdict.ts";
 import { assumedRecoveryLines, engineVersionMismatchWarning, warningsSection } from "../warnings.ts";
+import type { ComparedRuns } from "./design-pairs.ts";
 import { differencesFigure, differencesSection } from "./differences.ts";
 import { comparisonAnswer } from "./headline.ts";
 import { anyRunHasDataLossOrRecoverySlo, comparedRecoverySection } from "./recovery.ts";
 import { serviceNamesByImportance } from "./service-order.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { comparisonSummary, servicesThatFitTable } from "./summary.ts";
-import type { ComparedRuns } from "./variant-pairs.ts";
 
-/** The maximum number of variant names in the title. With more variants, the title gives only their count. */
+/** The maximum number of design names in the title. With more designs, the title gives only their count. */
 const NAMES_MAX = 3;
 const ROWS_MAX = 24;
 const YEAR_CHARTS_MAX = 3;
@@ -117,7 +117,7 @@ function yearsSection(data: readonly RunReportData[]): Section | undefined {
 }
 
 /**
- * Builds a variant's report as a collapsed section. In print, the section is expanded only if the variant is
+ * Builds a design's report as a collapsed section. In print, the section is expanded only if the design is
  * the baseline or the user has opened it.
  */
 function variantSection(

@@ -1,4 +1,4 @@
-/** What rebalancing gains and costs in each variant, and which setting is recommended. */
+/** What rebalancing gains and costs in each design, and which setting is recommended. */
 
 import type { RebalancingRecommendation } from "../../../analysis/compare/choice.ts";
 import { ALL_SERVICES } from "../../../analysis/study/differences/difference.ts";
@@ -17,9 +17,9 @@ import { type Blocks, type Cell, numericColumn, table, text } from "../../docume
 import { inPeriod, periodOf, perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric } from "./design-pairs.ts";
 
-/** Shows each variant's CPU contention next to its migrations, if the variants differ in rebalancing. */
+/** Shows each design's CPU contention next to its migrations, if the designs differ in rebalancing. */
 export function rebalancingBlocks(compared: ComparedRuns): Blocks {
   const { runs, differences } = compared;
   if (differencesInMetric(differences, ALL_SERVICES, "migrations_per_year").length === 0) return undefined;
@@ -31,8 +31,8 @@ export function rebalancingBlocks(compared: ComparedRuns): Blocks {
   const total = (rate: Estimate | undefined, result: Result, scale: UnitScale): Cell | undefined =>
     amountCell(rate && inPeriod(result, rate), scale);
   return [
-    table("Contention and migrations in each variant", runs, [
-      ["variant", ({ run }) => run.scenario.name],
+    table("Contention and migrations in each design", runs, [
+      ["design", ({ run }) => run.scenario.name],
       [
         numericColumn(withConfidenceLevel("unmet CPU demand", runs[0].run)),
         ({ platform }) => amountCell(platform.unmet_cpu_share, PERCENT_SCALE),

@@ -1,11 +1,10 @@
-/** The tables of a comparison's summary that have a row for each service in each variant. */
+/** The tables of a comparison's summary that have a row for each service in each design. */
 
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { ServiceResult } from "../../../metrics/estimates/result.ts";
-import { isAgreed } from "../../../statistics/qualifiers.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { formatDuration } from "../../../text/format/format.ts";
-import { DURATION_UNIT_SCALE, formatRoughInterval } from "../../../text/format/rough.ts";
+import { DURATION_UNIT_SCALE } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
@@ -17,15 +16,10 @@ import {
   type TextLine,
 } from "../../document/document.ts";
 import { firstFitting, hasNoWrappedCell } from "../fitting.ts";
-import { downtimeCellOrUnderOneSecond, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { areDrills, periodOf, perPeriod } from "../period.ts";
-import {
-  briefDowntimeCell,
-  downtimeCell,
-  scriptDegradedCell,
-  scriptDowntimeCell,
-  withConfidenceLevel,
-} from "../services.ts";
+import { downtimeCellOrUnderOneSecond } from "../floor.ts";
+import { periodOf, perPeriod } from "../period.ts";
+import { briefDowntimeCell, withConfidenceLevel } from "../services.ts";
+import { degradedColumns, downtimeColumns, hasSloBelowFloor } from "../study/service-columns.ts";
 import { qualifiedVerdictCell, shortSloTargetText } from "../verdict.ts";
 import {
   baselineDifferenceCell,
@@ -34,8 +28,9 @@ import {
   mapEstimate,
 } from "./change.ts";
 import { isDegradedInAnyRun } from "./degraded.ts";
-import { anyRunHasDataLossOrRecoverySlo, recoveryColumns, type ServiceVariantRow } from "./recovery.ts";
-import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
+import { type ComparedRuns, differencesInMetric, leadingMetric } from "./design-pairs.ts";
+import { DESIGN_COLUMN, type RunRow, rowsOfService } from "./design-rows.ts";
+import { anyRunHasDataLossOrRecoverySlo, comparedRecoveryColumns } from "./recovery.ts";
 
 const CHANGE = "change vs\u00a0baseline";
 const INFRASTRUCTURE = "infrastructure only";
@@ -44,37 +39,33 @@ const INFRASTRUCTURE = "infrastructure only";
 export function serviceTables(compared: ComparedRuns, names: readonly string[]): Blocks {
   const { runs, differences } = compared;
   const { run } = runs[0];
-  const isScript = areDrills(runs);
   const period = ` ${perPeriod(runs[0])}`;
   const factor = periodOf(runs[0]) / YEAR;
-  const change = (metric: Difference["metric"], span?: string): TableColumn<ServiceVariantRow>[] => [
+  const change = (metric: Difference["metric"], span?: string): TableColumn<RunRow>[] => [
     [
       numericColumn(span === undefined ? CHANGE : withConfidenceLevel(CHANGE, run), span),
-      ({ variant, service }) => {
+      ({ design, service, figures }) => {
         const pairs = differencesInMetric(differences, service.name, metric);
-        const [cell, pair] = [
-          baselineDifferenceCell(pairs, variant, DURATION_UNIT_SCALE, factor),
-          differenceFromBaseline(pairs, variant),
-        ];
+        const cell = baselineDifferenceCell(pairs, design, DURATION_UNIT_SCALE, factor);
+        const pair = differenceFromBaseline(pairs, design);
         if (cell === undefined || pair === undefined || pair.verdict === "alike") return cell;
-        if (!isScript) return downtimeCellOrUnderOneSecond(pair, cell, hasSloBelowDowntimeFloor(service));
-        const sides = [runs[0].services.find(({ name }) => name === service.name), service];
-        const own = metric === "degraded_per_year" ? metric : "downtime_per_year";
-        if (!sides.every((side) => isAgreed(side?.metrics[own]))) return cell;
+        if (!figures.isDrill) return downtimeCellOrUnderOneSecond(pair, cell, hasSloBelowFloor(figures));
+        const [baseline] = rowsOfService(runs, service.name);
+        if (figures.spread !== "none" || baseline.figures.spread !== "none") return cell;
         const amount = formatDuration(Math.abs(factor * pair.estimate));
         return { ...cell, estimate: (pair.estimate < 0 ? "−" : "+") + amount, interval: "" };
       },
     ],
     [
       numericColumn("chance to beat baseline", span),
-      ({ variant, service }) =>
-        chanceOfBeatingBaselineText(differencesInMetric(differences, service.name, metric), variant),
+      ({ design, service }) =>
+        chanceOfBeatingBaselineText(differencesInMetric(differences, service.name, metric), design),
     ],
   ];
   const isTotal = (name: string): boolean => leadingMetric(differences, name) === "downtime_per_year";
   const infrastructure = tableWithVerdicts(
     compared,
-    "Infrastructure downtime of each service in each variant",
+    "Infrastructure downtime of each service in each design",
     names.filter((name) => !isTotal(name)),
     [
       [
@@ -88,41 +79,32 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[]):
       ],
     ],
   );
-  const total = tableWithVerdicts(compared, "Each service in each variant", names.filter(isTotal), [
-    [
-      numericColumn(withConfidenceLevel(`downtime${period}`, run)),
-      ({ service }) => (isScript ? scriptDowntimeCell(service) : downtimeCell(service)),
-    ],
+  const total = tableWithVerdicts(compared, "Each service in each design", names.filter(isTotal), [
+    ...downtimeColumns(run),
     ...change("downtime_per_year"),
   ]);
+  const rows = names.flatMap((name) => rowsOfService(runs, name));
   const degraded = serviceTable(
     compared,
-    "Degraded time of each service in each variant",
+    "Degraded time of each service in each design",
     names.filter((name) => isDegradedInAnyRun(runs, name)),
-    [
-      [
-        numericColumn(withConfidenceLevel(`degraded time${period}`, run)),
-        ({ service }) =>
-          (isScript ? scriptDegradedCell(service) : yearlyDegradedCell(service)) ?? "none seen",
-      ],
-      ...change("degraded_per_year"),
-    ],
+    [...degradedColumns(run, rows), ...change("degraded_per_year")],
   );
   const recovery = serviceTable(
     compared,
-    "Recovery time and data loss of each service in each variant",
+    "Recovery time and data loss of each service in each design",
     names.filter((name) => anyRunHasDataLossOrRecoverySlo(runs, name)),
-    recoveryColumns(compared, isScript),
+    comparedRecoveryColumns(compared, rows),
   );
   return [isTotal(names[0]) ? [total, infrastructure] : [infrastructure, total], degraded, recovery];
 }
 
-/** Adds a column of verdicts. If that would wrap, a target that all variants share moves to the heading. */
+/** Adds a column of verdicts. If that would wrap, a target that all designs share moves to the heading. */
 function tableWithVerdicts(
   compared: ComparedRuns,
   caption: string,
   names: readonly string[],
-  columns: readonly TableColumn<ServiceVariantRow>[],
+  columns: readonly TableColumn<RunRow>[],
 ): Blocks {
   const sharedTargetOf = (name: string): string | undefined => {
     const slos = compared.runs.flatMap(({ services }) => services.filter((each) => each.name === name));
@@ -131,7 +113,7 @@ function tableWithVerdicts(
   };
   const withTargetsIn = (place: "cell" | "heading"): Blocks => {
     const movedTargetOf = (name: string) => (place === "heading" ? sharedTargetOf(name) : undefined);
-    const verdicts: TableColumn<ServiceVariantRow> = [
+    const verdicts: TableColumn<RunRow> = [
       "SLO",
       ({ service }) => qualifiedVerdictCell(service, movedTargetOf(service.name) === undefined),
     ];
@@ -142,28 +124,17 @@ function tableWithVerdicts(
 
 /** Builds a table with a group of rows for each service in `names`, or returns undefined if there is none. */
 function serviceTable(
-  { runs, differences }: ComparedRuns,
+  { runs }: ComparedRuns,
   caption: string,
   names: readonly string[],
-  columns: readonly TableColumn<ServiceVariantRow>[],
+  columns: readonly TableColumn<RunRow>[],
   targetOf: (name: string) => string | undefined = () => undefined,
 ): Blocks {
   const groups = names.map((title) => ({
     title: `service ${title}${targetOf(title) === undefined ? "" : ` (SLO ${targetOf(title)})`}`,
-    rows: runs.flatMap(({ run, services }) => {
-      const service = services.find(({ name }) => name === title);
-      return service === undefined ? [] : { variant: run.scenario.name, service };
-    }),
+    rows: rowsOfService(runs, title),
   }));
-  const first: TableColumn<ServiceVariantRow> = [
-    differences.length > 0 ? "variant" : "scenario",
-    ({ variant }) => variant,
-  ];
-  return groupedTable(caption, groups, [first, ...columns]);
-}
-
-function yearlyDegradedCell({ metrics: { degraded_per_year: degraded } }: ServiceResult): Cell | undefined {
-  return degraded && formatRoughInterval(degraded, DURATION_UNIT_SCALE);
+  return groupedTable(caption, groups, [DESIGN_COLUMN, ...columns]);
 }
 
 /** Returns the downtime that infrastructure causes, in seconds per year. */
@@ -191,7 +162,7 @@ export function infrastructureDowntimeNote(
   return (
     names.some((name) => leadingMetric(differences, name) !== "downtime_per_year") &&
     quietLine(
-      `The variants share their software faults, which "${INFRASTRUCTURE}" leaves out. SLO verdicts count all downtime.`,
+      `The designs share their software faults, which "${INFRASTRUCTURE}" leaves out. SLO verdicts count all downtime.`,
     )
   );
 }

@@ -1,4 +1,4 @@
-/** The summary of several runs: each service in each variant, changes against the baseline, and costs. */
+/** The summary of several runs: each service in each design, changes against the baseline, and costs. */
 
 import { isDesignRankingRobust } from "../../../metrics/estimates/plausible-order.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
@@ -15,16 +15,17 @@ import {
   omittedServicesLine,
   SCRIPTED_FAULTS_NOTE,
 } from "../services.ts";
-import { missedOrUndecidedSloLines } from "../verdict.ts";
+import { sloRowsOf } from "../study/slo-tables.ts";
 import { wholePercentChanceText } from "./change.ts";
 import { breakEvenLines, costTable, unsharedCostLine } from "./costs.ts";
 import { isDegradedInAnyRun } from "./degraded.ts";
+import { type ComparedRuns, differencesInMetric, leadingMetric } from "./design-pairs.ts";
+import { rowsOfService } from "./design-rows.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
-import { anyRunHasDataLossOrRecoverySlo, recoverySlosByRun, recoverySloTable } from "./recovery.ts";
+import { anyRunHasDataLossOrRecoverySlo } from "./recovery.ts";
 import { importanceByName, serviceNamesByImportance } from "./service-order.ts";
 import { infrastructureDowntimeNote, serviceTables } from "./service-tables.ts";
-import { comparedErrorBudgetTable, errorBudgetSloRowGroups } from "./slo-table.ts";
-import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
+import { comparedSloTables } from "./slo-table.ts";
 
 /** The maximum number of table rows, for all services together, in a one-screen summary. */
 export const ONE_SCREEN_TABLE_ROWS_MAX = 14;
@@ -46,8 +47,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
   const shown = runs.flatMap(({ services }) => services.filter(({ name }) => names.includes(name)));
   return [
     serviceTables(compared, names),
-    comparedErrorBudgetTable(compared, names),
-    recoverySloTable(compared, names),
+    comparedSloTables(compared, names),
     rebalancingBlocks(compared),
     costTable(runs, differences),
     text(
@@ -55,7 +55,6 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
       !areDrills(runs) && !isByGuess && assumptionsLine(compared),
       unsharedCostLine(runs, differences),
       ...(isByGuess ? [] : breakEvenLines(runs, differences, names[0])),
-      ...missedSloLines(runs, names),
       ...warnings,
       omittedServicesLine(serviceNamesByImportance(runs).length - names.length, elsewhere),
       metricsOnlyFlagNote(runs[0]),
@@ -66,7 +65,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
       differences.length > 0 &&
         quietLine(
           runs.length > 2
-            ? "A change is significant if its CI excludes 0. The CIs of changes hold jointly for all pairs, so they can be wider than those of the variants."
+            ? "A change is significant if its CI excludes 0. The CIs of changes hold jointly for all pairs, so they can be wider than those of the designs."
             : "A change is significant if its CI excludes 0. Uncertain digits are rounded off.",
         ),
       ...closing,
@@ -75,7 +74,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
 }
 
 /**
- * Says whether the ranking of the variants and their SLO verdicts hold across the plausible range of the
+ * Says whether the ranking of the designs and their SLO verdicts hold across the plausible range of the
  * assumed values.
  */
 function assumptionsLine(compared: ComparedRuns): TextLine | false {
@@ -106,39 +105,15 @@ function assumptionsLine(compared: ComparedRuns): TextLine | false {
   return warningToneLine(`Assumed values could reverse ${joined(others)}.`);
 }
 
-/**
- * Returns a sentence for each missed SLO on the share of compliant years or on degraded time, because no
- * table shows the targets of such SLOs.
- */
-function missedSloLines(runs: readonly Result[], names: readonly string[]): TextLine[] {
-  return runs.flatMap(({ run, services }) => {
-    const missed = services
-      .filter(({ name }) => names.includes(name))
-      .map((service) => ({
-        ...service,
-        thresholds: service.thresholds.filter(
-          ({ measure, budget, recovery, verdict }) =>
-            measure !== "downtime" && !budget && !recovery && verdict === "missed",
-        ),
-      }));
-    return missedOrUndecidedSloLines(missed).map((line) => ({
-      ...line,
-      text: `In ${run.scenario.name}: ${line.text}`,
-    }));
-  });
-}
-
 /** Returns the names of the services that fit in `rows` rows, the first, and those always shown. */
 export function servicesThatFitTable(runs: readonly Result[], rows: number): string[] {
   const importances = importanceByName(runs);
   let left = rows;
   return serviceNamesByImportance(runs).filter((name, i) => {
+    const slos = new Set(sloRowsOf(rowsOfService(runs, name)).map(({ slo }) => slo.words));
     const tables =
-      1 +
-      Number(isDegradedInAnyRun(runs, name)) +
-      Number(anyRunHasDataLossOrRecoverySlo(runs, name)) +
-      Number(recoverySlosByRun(runs, name).length > 0);
-    left -= (runs.length + 1) * (tables + errorBudgetSloRowGroups(runs, name).length);
+      1 + Number(isDegradedInAnyRun(runs, name)) + Number(anyRunHasDataLossOrRecoverySlo(runs, name));
+    left -= (runs.length + 1) * (tables + slos.size);
     return i === 0 || left >= 0 || isAlwaysShown(importances.get(name)!);
   });
 }

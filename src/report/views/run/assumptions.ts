@@ -77,5 +77,5 @@ function sharedWith(baseline: RunReportData, inputs: readonly ExplainedValue[], 
   const paths = new Set(inputs.map(({ path }) => path));
   const absent = (baseline.inputs.values ?? []).filter(({ path }) => !paths.has(path)).length;
   const shared = `${listed === 0 ? "All" : "The other"} ${inputs.length - listed} inputs are the same as in ${name}, and are listed there.`;
-  return absent === 0 ? shared : `${shared} This variant lacks ${absent} of the inputs of ${name}.`;
+  return absent === 0 ? shared : `${shared} This design lacks ${absent} of the inputs of ${name}.`;
 }

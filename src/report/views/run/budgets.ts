@@ -24,7 +24,7 @@ import { servicesInDisplayOrder, withConfidenceLevel } from "../services.ts";
 import { breachChanceCell, errorBudgetUsedCell } from "../verdict.ts";
 import { withMinorCausesMerged } from "./minor-causes.ts";
 
-/** One SLO, with the name of its service or variant. */
+/** One SLO, with the name of its service. */
 export interface ErrorBudgetRow {
   readonly label: string;
   readonly threshold: SloWithVerdict;
@@ -43,14 +43,10 @@ export function errorBudgetRows(services: readonly ServiceEstimates[]): ErrorBud
   );
 }
 
-/**
- * Builds a table of each SLO's error budget, the share used and the chance of a breach. `subject` is the
- * heading of the first column, such as "service".
- */
+/** Builds a table of each SLO's error budget, the share used and the chance of a breach. */
 export function errorBudgetTable(
   rows: readonly ErrorBudgetRow[],
   run: Pick<RunManifest, "confidence">,
-  subject = "service",
 ): TableBlock | undefined {
   const shown = rows.filter(({ threshold }) => threshold.estimates !== undefined);
   const groups = [...new Set(shown.map(({ threshold }) => threshold.words))].map((words) => ({
@@ -59,7 +55,7 @@ export function errorBudgetTable(
   }));
   const [budget, chance] = ["error budget", withConfidenceLevel("chance of a breach", run)];
   return groupedTable("The error budget of each SLO, and the chance of a breach", groups, [
-    [subject, ({ label }) => label],
+    ["service", ({ label }) => label],
     [
       numericColumn("allowed", budget),
       ({ threshold: { estimates } }) => estimates?.allowed && formatErrorBudget(estimates.allowed.estimate),

@@ -1,14 +1,13 @@
 /** The section of a run's report that draws which services depend on which. */
+
 import { stronglyConnectedComponents } from "../../../kernel/cycles.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { type DependencyRow, drawDependencyChart } from "../../charts/dependency-chart.ts";
 import { figure, quietLine, type Section, section, text } from "../../document/document.ts";
-import {
-  downtimeCell,
-  omittedServicesLine,
-  scriptDowntimeCell,
-  servicesInDisplayOrder,
-} from "../services.ts";
+import { figuresOfService } from "../../read/design-service.ts";
+import { isDrill } from "../period.ts";
+import { downtimeCell, omittedServicesLine, servicesInDisplayOrder } from "../services.ts";
+import { timeCell } from "../study/service-columns.ts";
 
 const ROWS_MAX = 40;
 const LEGEND =
@@ -43,7 +42,7 @@ export function dependenciesSection(result: Result, prefix: string): Section | u
       label: name,
       isEntry: role === "entry",
       downtime: metrics.downtime_per_year.estimate,
-      value: (happened ? scriptDowntimeCell(service) : downtimeCell(service)).estimate,
+      value: (isDrill(result) ? timeCell(figuresOfService(result, service)) : downtimeCell(service)).estimate,
       calls: shown.flatMap((callee, row) =>
         calleesOf(name).includes(callee.name) ? { row, isOptional: !required?.includes(callee.name) } : [],
       ),

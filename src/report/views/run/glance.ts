@@ -1,8 +1,11 @@
 /** What the playground shows of a run. It has the cells and sentences of the terminal and the report. */
+
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { formatPeriodLength } from "../../../text/format/span.ts";
 import { type Block, type Cell, flattenBlocks } from "../../document/document.ts";
-import { SCRIPTED_FAULTS_NOTE, scriptDowntimeCell } from "../services.ts";
+import { figuresOfService } from "../../read/design-service.ts";
+import { SCRIPTED_FAULTS_NOTE } from "../services.ts";
+import { timeCell } from "../study/service-columns.ts";
 import { briefVerdictCell, serviceSloVerdictCell } from "../verdict.ts";
 import { warningCountOf, warningsSection } from "../warnings.ts";
 import { downtimeOrFloorCell } from "./negligible.ts";
@@ -33,7 +36,7 @@ export function runAtAGlance(result: Result): RunAtAGlance {
   const isDrill = happened !== undefined;
   const cellsOf = (service: ServiceResult): Omit<ServiceAtAGlance, "name"> =>
     isDrill
-      ? { downtime: scriptDowntimeCell(service), verdict: serviceSloVerdictCell(service) }
+      ? { downtime: timeCell(figuresOfService(result, service)), verdict: serviceSloVerdictCell(service) }
       : { downtime: downtimeOrFloorCell(service), verdict: briefVerdictCell(service, true) };
   return {
     replications: replications.finished,

@@ -8,19 +8,12 @@ import { DATA_LOSS_METRICS } from "../../../metrics/definitions/service/data-los
 import {
   hasDataLossOrRecoverySlo,
   type Result,
-  type ServiceEstimates,
   type ServiceResult,
 } from "../../../metrics/estimates/result.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { formatRareChance, formatRareRate } from "../../../text/format/chance.ts";
-import { type Estimate, formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
-import {
-  DURATION_UNIT_SCALE,
-  formatRoughEstimate,
-  formatRoughValue,
-  PERCENT_SCALE,
-  UNITLESS_SCALE,
-} from "../../../text/format/rough.ts";
+import { formatRareRate } from "../../../text/format/chance.ts";
+import { formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
+import { formatRoughValue, PERCENT_SCALE, UNITLESS_SCALE } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { drawSurvivalCurves, type SurvivalChartPoint } from "../../charts/index.ts";
 import {
@@ -36,6 +29,7 @@ import {
   table,
   text,
 } from "../../document/document.ts";
+import { figuresOfService } from "../../read/design-service.ts";
 import type { ServiceWithChartData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
 import { isDrill } from "../period.ts";
@@ -46,6 +40,7 @@ import {
   servicesInDisplayOrder,
   withConfidenceLevel,
 } from "../services.ts";
+import { DATA_LOSS_SPAN, durationWithoutInterval, recoveryColumns } from "../study/service-columns.ts";
 import { SURVIVAL_CURVES_MAX, SURVIVAL_TABLE_DURATIONS, survivalShareAt } from "./durations.ts";
 
 /** `LISTED_METRICS` holds the data loss metrics that no other table of the section shows. */
@@ -59,28 +54,22 @@ const {
 
 export const RECOVERY_HEADING = { title: "Recovery time and data loss", label: "Recovery" } as const;
 
-/** Formats the estimate of a duration, omitting its interval. Returns undefined if `seconds` is undefined. */
-export function durationWithoutInterval(seconds: Estimate | undefined): string | undefined {
-  if (seconds === undefined) return undefined;
-  if (!Number.isFinite(seconds.estimate)) return "unknown";
-  return Number.isFinite(seconds.upper)
-    ? formatRoughEstimate(seconds, DURATION_UNIT_SCALE)
-    : formatRoughValue(seconds.estimate, DURATION_UNIT_SCALE);
-}
-
 /**
  * Builds the summary's table of recovery time and data loss. `hasDowntime` adds the downtime columns, for a
  * summary that has no separate table of yearly downtime.
  */
 export function recoveryTable(
-  { run }: Result,
+  result: Result,
   services: readonly ServiceResult[],
   hasDowntime = false,
 ): TableBlock | undefined {
-  const [year, time, loss] = ["downtime per year", "recovery time", "data loss"];
-  return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasDataLossOrRecoverySlo), [
-    ["service", ({ name }) => name],
-    [numericColumn("mean", year), (service) => hasDowntime && briefDowntimeCell(service)],
+  const year = "downtime per year";
+  const rows = services
+    .filter(hasDataLossOrRecoverySlo)
+    .map((service) => ({ service, metrics: service.metrics, figures: figuresOfService(result, service) }));
+  return table(`${RECOVERY_HEADING.title} of each service`, rows, [
+    ["service", ({ service }) => service.name],
+    [numericColumn("mean", year), ({ service }) => hasDowntime && briefDowntimeCell(service)],
     [
       numericColumn("p90", year),
       ({ metrics }) => hasDowntime && downtimeQuantileCell(metrics.availability_worst_year_in_10),
@@ -89,45 +78,12 @@ export function recoveryTable(
       numericColumn("p99", year),
       ({ metrics }) => hasDowntime && downtimeQuantileCell(metrics.availability_worst_year_in_100),
     ],
-    [numericColumn("degraded per year"), (service) => hasDowntime && degradedCell(service)?.estimate],
-    [numericColumn("median", time), ({ metrics }) => durationWithoutInterval(metrics.outage_duration_median)],
-    [numericColumn("p95", time), ({ metrics }) => durationWithoutInterval(metrics.outage_duration_p95)],
+    [numericColumn("degraded per year"), ({ service }) => hasDowntime && degradedCell(service)?.estimate],
+    ...recoveryColumns(result.run, rows),
     [
-      numericColumn(withConfidenceLevel("chance in a year", run), loss),
-      ({ metrics: { chance_of_data_loss: chance } }) => chance && formatRareChance(chance),
+      { ...numericColumn("p95", DATA_LOSS_SPAN), isOptional: true },
+      ({ metrics, figures }) => !figures.isDrill && durationWithoutInterval(metrics.data_loss_p95),
     ],
-    [numericColumn("mean", loss), ({ metrics }) => durationWithoutInterval(metrics.data_loss_mean)],
-    [
-      { ...numericColumn("p95", loss), isOptional: true },
-      ({ metrics }) => durationWithoutInterval(metrics.data_loss_p95),
-    ],
-  ]);
-}
-
-/** Returns the columns for a scripted run, which has totals per replication instead of rates. */
-export function scriptRecoveryColumns<Row>(serviceOf: (row: Row) => ServiceEstimates): TableColumn<Row>[] {
-  const column = (title: string, span: string, cellOf: (service: ServiceEstimates) => string | undefined) =>
-    [numericColumn(title, span), (row: Row) => cellOf(serviceOf(row))] as const;
-  const [time, loss] = ["recovery time", "data loss"];
-  return [
-    column(
-      "median",
-      time,
-      ({ metrics }) => durationWithoutInterval(metrics.outage_duration_median) ?? "none",
-    ),
-    column("longest", time, ({ metrics }) => durationWithoutInterval(metrics.outage_duration_longest)),
-    column("losses", loss, ({ metrics: { data_losses_per_year: rate }, observed }) =>
-      rate === undefined ? undefined : formatRoughValue((rate.estimate * observed) / YEAR, UNITLESS_SCALE),
-    ),
-    column("mean", loss, ({ metrics }) => durationWithoutInterval(metrics.data_loss_mean)),
-    column("largest", loss, ({ metrics }) => durationWithoutInterval(metrics.data_loss_largest)),
-  ];
-}
-
-export function scriptRecoveryTable(services: readonly ServiceResult[]): TableBlock | undefined {
-  return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasDataLossOrRecoverySlo), [
-    ["service", ({ name }) => name],
-    ...scriptRecoveryColumns((service: ServiceResult) => service),
   ]);
 }
 

@@ -24,11 +24,12 @@ import {
   text,
   withNote,
 } from "../../document/document.ts";
+import { figuresOfService } from "../../read/design-service.ts";
 import { caveatLines } from "../caveats.ts";
 import { flooredAvailability, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { importGapsLine, inferredCallsWarningLine } from "../import-gaps.ts";
 import { omittedCausesLine } from "../omissions.ts";
-import { isDrill } from "../period.ts";
+import { isDrill, periodOf } from "../period.ts";
 import {
   degradedCell,
   downtimeQuantileCell,
@@ -37,13 +38,12 @@ import {
   omittedServicesLine,
   SCRIPTED_FAULTS_NOTE,
   SERVICES_ON_SCREEN,
-  scriptDegradedCell,
-  scriptDowntimeCell,
   serviceNameCell,
   servicesInDisplayOrder,
   withConfidenceLevel,
   yearlyCostCell,
 } from "../services.ts";
+import { timeCell } from "../study/service-columns.ts";
 import {
   highestErrorBudgetUseCell,
   metSloBreachFrequencyLines,
@@ -63,7 +63,7 @@ import {
 import { degradedCauseLines } from "./degraded.ts";
 import { availabilityOrFloorCell, downtimeOrFloorCell } from "./negligible.ts";
 import { closeCallErrorBudgetText } from "./plausible-range.ts";
-import { recoveryTable, scriptRecoveryTable } from "./recovery.ts";
+import { recoveryTable } from "./recovery.ts";
 import { ROOT_CAUSES_ON_SCREEN, rootCausesTable, servicesAboveRootCauses } from "./root-causes.ts";
 import { intervalCoverageNote, measurementAdviceLines } from "./uncertainty.ts";
 import { approximateYearsLine } from "./years.ts";
@@ -281,13 +281,22 @@ function yearTable({ run }: Result, services: readonly ServiceResult[]): TableBl
   ]);
 }
 
-function scriptTables({ run }: Result, services: readonly ServiceResult[], limits: RunSummaryLimits): Blocks {
-  const { happened = [] } = run;
+function scriptTables(result: Result, services: readonly ServiceResult[], limits: RunSummaryLimits): Blocks {
+  const { happened = [] } = result.run;
   return [
     table("Impact of the scripted faults on each service", services, [
       ["service", ({ name }) => name],
-      [numericColumn(`downtime in ${formatPeriodLength(run.horizon_s - run.warm_up_s)}`), scriptDowntimeCell],
-      [numericColumn("degraded"), scriptDegradedCell],
+      [
+        numericColumn(`downtime in ${formatPeriodLength(periodOf(result))}`),
+        (service) => timeCell(figuresOfService(result, service)),
+      ],
+      [
+        numericColumn("degraded"),
+        (service) => {
+          const figures = figuresOfService(result, service);
+          return figures.degraded && timeCell(figures, figures.degraded);
+        },
+      ],
       [
         numericColumn("outages"),
         ({ metrics, observed }) =>
@@ -295,7 +304,7 @@ function scriptTables({ run }: Result, services: readonly ServiceResult[], limit
       ],
       ["SLO", serviceSloVerdictCell],
     ]),
-    scriptRecoveryTable(services),
+    recoveryTable(result, services),
     table(
       "Outages in the first replication",
       happened.slice(0, limits.outages),

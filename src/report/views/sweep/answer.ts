@@ -32,7 +32,7 @@ export interface SweepAnswer {
   /** The first sentence is the conclusion. The others say how certain it is. */
   readonly sentences: readonly string[];
   readonly tone?: Tone;
-  /** The design point that the conclusion names, if any. */
+  /** The design that the conclusion names, if any. */
   readonly design?: DesignResult;
   /** Whether `design` was chosen for its cost or for its downtime. */
   readonly goal: StoredSelection["goal"];

@@ -28,6 +28,7 @@ import { formatPeriodLength } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { mapEstimate } from "../compare/change.ts";
+import { totalCostCell } from "../study/cost-columns.ts";
 import {
   criterionText,
   decisionSentences,
@@ -35,7 +36,7 @@ import {
   MISSING_PRICE_SENTENCE,
 } from "../study/decision.ts";
 import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
-import { costText, totalCostCell } from "./amounts.ts";
+import { costText } from "./amounts.ts";
 import { lateDesignsOf } from "./late-designs.ts";
 import { isRankedByCost, priceConditionsOf } from "./missing-prices.ts";
 import {

@@ -13,13 +13,7 @@ import { SWEEP_FILE } from "../../../storage/run-folder.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatCount, formatCountWithNoun } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
-import {
-  formatRoughValue,
-  joinEstimateAndInterval,
-  moneyScale,
-  type UnitScale,
-} from "../../../text/format/rough.ts";
-import { formatPeriodLength } from "../../../text/format/span.ts";
+import { formatRoughValue, joinEstimateAndInterval, moneyScale } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import { type ChartAccessibleText, drawSeriesChart, drawStackedBars } from "../../charts/index.ts";
 import {
@@ -37,7 +31,7 @@ import {
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
 import { isDrill, perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { costDecimalsOf, totalCostCell } from "./amounts.ts";
+import { type CostUnit, costColumns, costUnitOf, totalCostCell } from "../study/cost-columns.ts";
 import { changeText, fitsOneSentence } from "./choice.ts";
 import { designColumns, designSloVerdictCell, downtimeCell, overallVerdictCell } from "./designs.ts";
 import { choiceName, conditionsText, designLabel, parameterNames } from "./names.ts";
@@ -48,38 +42,13 @@ const SERIES_MAX = 6;
 const BARS_MAX = 24;
 const CHANGES_MAX = 4;
 
-/** Returns one unit for all costs, and a scale that gives amounts in it without naming it. */
-export function commonUnit({ designs, currency, run }: SweepReportData): { title: string; scale: UnitScale } {
-  const least = designs.reduce(
-    (min, { totalCost }) => Math.min(min, totalCost?.estimate || Infinity),
-    Infinity,
-  );
-  const typical = Number.isFinite(least) ? least : 1;
-  const [amount, unit] = moneyScale(currency)(typical);
-  return {
-    title: `${unit.trim()} over ${formatPeriodLength(run.cost?.period_s ?? YEAR)}`,
-    scale: (value) => [(value * amount) / typical, ""],
-  };
+export function commonUnit({ designs, currency, run }: SweepReportData): CostUnit {
+  const priced = designs.filter(({ totalCost }) => totalCost);
+  return costUnitOf(priced, currency, run.cost?.period_s ?? YEAR);
 }
 
 export function totalCostColumns(data: SweepReportData): TableColumn<DesignResult>[] {
-  const { title, scale } = commonUnit(data);
-  return [
-    [numericColumn("cost", title), ({ cost }) => cost !== undefined && formatRoughValue(cost, scale, 3)],
-    [
-      numericColumn("outage cost", title),
-      ({ cost = 0, totalCost }) =>
-        totalCost &&
-        scale(totalCost.estimate - cost)[0].toFixed(costDecimalsOf(scale(totalCost.estimate)[0])),
-    ],
-    [
-      numericColumn(withConfidenceLevel("total", data.run), title),
-      ({ totalCost, services }) => {
-        const cell = totalCost && totalCostCell(totalCost, scale);
-        return cell && services.every(({ isAgreed }) => isAgreed) ? cell.estimate : cell;
-      },
-    ],
-  ];
+  return costColumns(data.run, commonUnit(data));
 }
 
 function byTotalCost(designs: readonly DesignResult[]): DesignResult[] {

@@ -8,7 +8,6 @@ import type { SelectionStatus } from "../../../analysis/sweep/selection/selector
 import { undecidedVerdictLabel } from "../../../metrics/estimates/verdict-reason.ts";
 import { SWEEP_FILE } from "../../../storage/run-folder.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { formatRareChance } from "../../../text/format/chance.ts";
 import {
   formatCount,
   formatCountWithNoun,
@@ -29,23 +28,23 @@ import {
   text,
 } from "../../document/document.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
-import { availabilityAgainstSlos, flooredAvailability, yearlyDowntimeCell } from "../floor.ts";
-import { drillTimeCell, isDrill, periodOf, perPeriod } from "../period.ts";
-import { durationWithoutInterval } from "../run/recovery.ts";
+import { availabilityAgainstSlos, flooredAvailability } from "../floor.ts";
+import { periodOf, perPeriod } from "../period.ts";
 import { withConfidenceLevel } from "../services.ts";
+import { degradedColumns, downtimeColumns, recoveryColumns, timeCell } from "../study/service-columns.ts";
+import { hasNonLongRunSlo, sloRowsOf, sloTables } from "../study/slo-tables.ts";
 import { SLO_VERDICT_CELLS } from "../verdict.ts";
-import { isNotablyDegraded } from "./amounts.ts";
 import { parameterNames, tableLabelOf } from "./names.ts";
 import {
   designNumbered,
   designQualifierOf,
+  hasZoneBelowDowntimeFloor,
   needsDigitsBelowDowntimeFloor,
   pooledCopiesOf,
   rankOf,
   sortedDesigns,
 } from "./ranking.ts";
 import { serviceIndexesByImportance } from "./service-order.ts";
-import { hasNonLongRunSlo, sloTables } from "./slos.ts";
 
 /** How many services a sweep report shows, and how many table rows for each. */
 export interface SweepViewLimits {
@@ -57,6 +56,15 @@ export interface SweepViewLimits {
 interface NamedDesign {
   readonly design?: DesignResult;
 }
+
+/** One service in one design. */
+interface DesignRow {
+  readonly design: DesignResult;
+  readonly figures: DesignServiceResult;
+}
+
+const STRICTER_NOTE =
+  "Each verdict uses one design's CI. The selection needs more evidence, because it tests several designs.";
 
 const STATUS_CELLS: Readonly<Record<SelectionStatus, Cell | string>> = {
   meets: SLO_VERDICT_CELLS.met,
@@ -78,7 +86,7 @@ export function designSections(data: SweepReportData, answer: NamedDesign, limit
       { title: serviceHeading(data, service) },
       designTable(data, shown, service),
       recoveryTable(data, shown, service),
-      sloTables(data, shown, service),
+      designSloTables(data, shown, service),
       text(note),
     );
   });
@@ -112,7 +120,7 @@ export function serviceHeading(data: SweepReportData, service: number): string {
   const { designs, run } = data;
   const { length } = pooledCopiesOf(data, service);
   const name = run.services[service] + (length > 1 ? ` (mean of ${length})` : "");
-  const hasOthers = designs.some(({ services }) => hasNonLongRunSlo(services[service].slos));
+  const hasOthers = designs.some(({ services }) => hasNonLongRunSlo(services[service]));
   const slo = hasOthers ? undefined : commonAvailabilityTarget(designs, service);
   if (slo !== undefined)
     return `${name}: SLO ${formatExactPercent(slo)}, ${errorBudgetText(data, slo)} ${perPeriod(data)}`;
@@ -139,29 +147,41 @@ export function servicesOfDesignTable(
   design: DesignResult,
   limit: number,
 ): TableBlock | undefined {
-  return table(
+  const rows = serviceIndexesByImportance(data, [design], limit).flatMap((service) =>
+    rowsOf([design], service),
+  );
+  return table<DesignRow>(
     `Design ${design.number}`,
-    serviceIndexesByImportance(data, [design], limit).map((service) => design.services[service]),
+    rows,
     [
-      ["service", ({ name }) => name],
-      [numericColumn("SLO"), sloText],
-      ["SLO verdict", (service) => designSloVerdictCell(data, design, service)],
+      ["service", ({ figures }) => figures.name],
+      [numericColumn("SLO"), ({ figures }) => sloText(figures)],
+      ["SLO verdict", ({ figures }) => designSloVerdictCell(data, design, figures)],
       [
         numericColumn(withConfidenceLevel("availability", data.run)),
-        (service) => availabilityCell(data, service),
+        ({ figures }) => availabilityCell(data, figures),
       ],
-      [
-        numericColumn(withConfidenceLevel(`downtime ${perPeriod(data)}`, data.run)),
-        (service) => downtimeCell(data, service),
-      ],
-      [numericColumn(withConfidenceLevel(`degraded ${perPeriod(data)}`, data.run)), degradedCell],
+      ...timeColumns(data, rows),
       [
         numericColumn(`error budget ${perPeriod(data)}`),
-        ({ target, period }) => target !== undefined && formatDuration((1 - target) * period),
+        ({ figures: { target, period } }) => target !== undefined && formatDuration((1 - target) * period),
       ],
     ],
     { hasTitle: true },
   );
+}
+
+function rowsOf(designs: readonly DesignResult[], service: number): DesignRow[] {
+  return designs.map((design) => ({ design, figures: design.services[service] }));
+}
+
+function timeColumns(data: SweepReportData, rows: readonly DesignRow[]): TableColumn<DesignRow>[] {
+  const keepsDigits = hasZoneBelowDowntimeFloor(data) || undefined;
+  return [...downtimeColumns(data.run, keepsDigits), ...degradedColumns(data.run, rows)];
+}
+
+function ofDesign([head, cellOf]: TableColumn<DesignResult>): TableColumn<DesignRow> {
+  return [head, ({ design }) => cellOf(design)];
 }
 
 export function designTable(
@@ -170,30 +190,23 @@ export function designTable(
   service: number,
 ): TableBlock | undefined {
   const hasCosts = costsDiffer(data.designs);
-  const isAnyDegraded = designs.some(({ services }) => isNotablyDegraded(services[service]));
-  return table(`Results of ${data.run.services[service]} by design`, designs, [
-    ...designColumns(data),
-    [{ ...numericColumn("cost"), startsPart: true }, (design) => hasCosts && costCell(data, design)],
-    ["selection", (design) => designSelectionStatusCell(data, design)],
-    [numericColumn("SLO"), (design) => ownSloText(data, design, service)],
-    ["SLO verdict", (design) => designSloVerdictCell(data, design, design.services[service])],
-    [
-      numericColumn(withConfidenceLevel(`downtime ${perPeriod(data)}`, data.run)),
-      ({ services }) => downtimeCell(data, services[service]),
-    ],
-    [
-      numericColumn(withConfidenceLevel(`degraded ${perPeriod(data)}`, data.run)),
-      ({ services }) => isAnyDegraded && (degradedCell(services[service]) ?? "none seen"),
-    ],
+  const rows = rowsOf(designs, service);
+  return table<DesignRow>(`Results of ${data.run.services[service]} by design`, rows, [
+    ...designColumns(data).map(ofDesign),
+    [{ ...numericColumn("cost"), startsPart: true }, ({ design }) => hasCosts && costCell(data, design)],
+    ["selection", ({ design }) => designSelectionStatusCell(data, design)],
+    [numericColumn("SLO"), ({ design }) => ownSloText(data, design, service)],
+    ["SLO verdict", ({ design, figures }) => designSloVerdictCell(data, design, figures)],
+    ...timeColumns(data, rows),
     [
       { ...numericColumn("availability"), isOptional: true },
-      ({ services }) => availabilityCell(data, services[service]).estimate,
+      ({ figures }) => availabilityCell(data, figures).estimate,
     ],
     [
       { title: "main cause", isOptional: true },
-      ({ services }) => causeDisplayName(services[service].causes.at(0)?.cause ?? ""),
+      ({ figures }) => causeDisplayName(figures.causes.at(0)?.cause ?? ""),
     ],
-    replicationsColumn(data),
+    ofDesign(replicationsColumn(data)),
   ]);
 }
 
@@ -248,41 +261,48 @@ export function ownSloText(
 ): string | undefined {
   const own = sloText(services[service]);
   const isCommon = designs.every((design) => sloText(design.services[service]) === own);
-  return isCommon || hasNonLongRunSlo(services[service].slos) ? undefined : own;
+  return isCommon || hasNonLongRunSlo(services[service]) ? undefined : own;
 }
 
-function degradedCell({ degraded }: DesignServiceResult): Cell | undefined {
-  return degraded && yearlyDowntimeCell(degraded, false);
-}
-
-function recoveryTable(
-  data: SweepReportData,
-  designs: readonly DesignResult[],
-  service: number,
-): TableBlock | false | undefined {
-  const rows = designs.map((design) => ({ design, ...design.services[service] }));
-  type Row = (typeof rows)[number];
-  return (
-    rows.some(({ lossChance, recoveryTime }) => lossChance ?? recoveryTime) &&
-    table(`Recovery time and data loss of ${data.run.services[service]} by design`, rows, [
-      ["design", ({ design }) => String(design.number)],
-      ...parameterNames(data).map(
-        (title, i): TableColumn<Row> => [
-          { title, isOptional: true },
-          ({ design }) => design.values[i] ?? "unchanged",
-        ],
-      ),
-      [numericColumn("p95 recovery time"), ({ recoveryTime }) => durationWithoutInterval(recoveryTime)],
-      [
-        numericColumn(
-          withConfidenceLevel(isDrill(data) ? "chance" : "chance in a year", data.run),
-          "data loss",
-        ),
-        ({ lossChance }) => lossChance && formatRareChance(lossChance),
+/** Names each design briefly. The terminal drops the parameters if the table is too wide. */
+function briefDesignColumns(data: SweepReportData): TableColumn<DesignRow>[] {
+  return [
+    ["design", ({ design }) => `${design.number} ${tableLabelOf(data, design.number) ?? ""}`.trim()],
+    ...parameterNames(data).map(
+      (title, i): TableColumn<DesignRow> => [
+        { title, isOptional: true },
+        ({ design }) => design.values[i] ?? "unchanged",
       ],
-      [numericColumn("mean", "data loss"), ({ meanLoss }) => durationWithoutInterval(meanLoss)],
+    ),
+  ];
+}
+
+function recoveryTable(data: SweepReportData, designs: readonly DesignResult[], service: number): Blocks {
+  const rows = rowsOf(designs, service);
+  return (
+    rows.some(({ figures: { recovery } }) => recovery.lossChance ?? recovery.p95) &&
+    table(`Recovery time and data loss of ${data.run.services[service]} by design`, rows, [
+      ...briefDesignColumns(data),
+      ...recoveryColumns(data.run, rows),
     ])
   );
+}
+
+/** An undecided verdict is shown as met if the selection's own sequential test has confirmed the design. */
+function designSloTables(data: SweepReportData, designs: readonly DesignResult[], service: number): Blocks {
+  const { selection } = data.run;
+  const isConfirmed = ({ number }: DesignResult): boolean =>
+    selection?.selected === number && (selection.decided || selection.points[number]?.standing === "meets");
+  const rows = sloRowsOf(rowsOf(designs, service)).map((row) =>
+    isConfirmed(row.design) && row.slo.verdict === "undecided"
+      ? { ...row, slo: { ...row.slo, verdict: "met" as const } }
+      : row,
+  );
+  const isOpen = rows.length > 0 && selection !== undefined && !selection.decided;
+  return [
+    sloTables<DesignRow>(data.run, rows, briefDesignColumns(data)),
+    isOpen && text(quietLine(STRICTER_NOTE)),
+  ];
 }
 
 /**
@@ -308,8 +328,7 @@ export function designSelectionStatusCell(
 }
 
 export function downtimeCell(data: SweepReportData, service: DesignServiceResult): Cell {
-  if (isDrill(data)) return drillTimeCell(service.downtime, service.isAgreed ?? false);
-  return yearlyDowntimeCell(service.downtime, needsDigitsBelowDowntimeFloor(data, service));
+  return timeCell(service, service.downtime, needsDigitsBelowDowntimeFloor(data, service));
 }
 
 function availabilityCell(data: SweepReportData, service: DesignServiceResult): Cell {

@@ -1,9 +1,10 @@
 /** Says which parameter of a sweep matters most, and how far the downtime ranges. */
 
 import type { Estimate } from "../../../text/format/estimate.ts";
+import { formatDuration } from "../../../text/format/format.ts";
 import type { SweepReportData } from "../../read/sweep.ts";
 import { briefYearlyDowntime } from "../floor.ts";
-import { drillTimeCell, isDrill } from "../period.ts";
+import { isDrill } from "../period.ts";
 import { decidingServiceIndex, needsDigitsBelowDowntimeFloor } from "./ranking.ts";
 import { mostInfluentialParameterSentence, rankSweepParameters } from "./sensitivity.ts";
 
@@ -42,7 +43,7 @@ export function downtimeRangeText(data: SweepReportData, ...group: readonly numb
  * estimate.
  */
 function timeText(data: SweepReportData, service: number, downtime: Estimate): string {
-  if (isDrill(data)) return downtime.estimate === 0 ? "0 s" : drillTimeCell(downtime, true).estimate;
+  if (isDrill(data)) return downtime.estimate === 0 ? "0 s" : formatDuration(downtime.estimate);
   const keeps = needsDigitsBelowDowntimeFloor(data, data.designs[0].services[service]);
   if (downtime.estimate > 0 || !Number.isFinite(downtime.upper))
     return briefYearlyDowntime(downtime, keeps).estimate;

@@ -4,7 +4,7 @@ import { decidingServiceOf, designVerdictOf } from "../../../analysis/study/deci
 import { designsToBuild } from "../../../analysis/sweep/conclusions/recommendation.ts";
 import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
-import { isBelowDowntimeFloor } from "../floor.ts";
+import { hasSloBelowFloor } from "../study/service-columns.ts";
 import { serviceIndexesByImportance } from "./service-order.ts";
 
 /**
@@ -22,21 +22,15 @@ export function decidingServiceIndex(data: SweepReportData): number {
   return recommended >= 0 ? recommended : decidingServiceOf(designs, run.services.length);
 }
 
-/**
- * Returns whether downtimes below `ANNUAL_DOWNTIME_FLOOR` must be printed in full. They must if one of the
- * service's SLOs allows less downtime than that floor, or if the largest difference in downtime that the
- * selection counts as a tie is below it.
- */
-export function needsDigitsBelowDowntimeFloor(
-  { run }: SweepReportData,
-  { target, slos }: DesignServiceResult,
-): boolean {
+/** Returns whether the selection tells apart downtimes that differ by less than `ANNUAL_DOWNTIME_FLOOR`. */
+export function hasZoneBelowDowntimeFloor({ run }: SweepReportData): boolean {
   const zones = run.selection?.indifference_s_per_year ?? [];
-  return (
-    isBelowDowntimeFloor(target) ||
-    slos.some(({ measure, limit }) => measure === "downtime" && isBelowDowntimeFloor(1 - limit)) ||
-    zones.some((seconds) => seconds !== null && seconds < ANNUAL_DOWNTIME_FLOOR)
-  );
+  return zones.some((seconds) => seconds !== null && seconds < ANNUAL_DOWNTIME_FLOOR);
+}
+
+/** Returns whether downtimes below `ANNUAL_DOWNTIME_FLOOR` must be printed in full. */
+export function needsDigitsBelowDowntimeFloor(data: SweepReportData, service: DesignServiceResult): boolean {
+  return hasSloBelowFloor(service) || hasZoneBelowDowntimeFloor(data);
 }
 
 /** Sorts designs by cost, or by the downtime of the service with index `by`, lowest first. */

@@ -14,11 +14,11 @@ import { briefYearlyDowntime } from "../floor.ts";
 import { omittedCausesByDesignLine } from "../omissions.ts";
 import { isDrill, perPeriod } from "../period.ts";
 import { SCRIPTED_FAULTS_NOTE } from "../services.ts";
-import { isNotablyDegraded } from "./amounts.ts";
+import { isNotablyDegraded } from "../study/service-columns.ts";
+import { hasNonLongRunSlo } from "../study/slo-tables.ts";
 import { downtimeRangeText } from "./finding.ts";
 import { designsByParameterPhrase, parameterNames } from "./names.ts";
 import { equalServiceGroups, pooledCopiesOf } from "./ranking.ts";
-import { hasNonLongRunSlo } from "./slos.ts";
 
 const SERVICES_MAX = 3;
 /** The chance of a year over budget from which a recommended design gets a remark. */
@@ -32,7 +32,7 @@ export function missedSloAndDegradedRemarks(data: SweepReportData, service: numb
   const name = data.run.services[service];
   const missed = data.designs.flatMap((design) => {
     const { slos } = design.services[service];
-    return hasNonLongRunSlo(slos)
+    return hasNonLongRunSlo({ slos })
       ? slos.filter(({ verdict }) => verdict === "missed").map(({ words }) => ({ words, design }))
       : [];
   });
@@ -148,7 +148,7 @@ export function choiceCaveats(data: SweepReportData): (string | false)[] {
     .sort((a, b) => b.chance - a.chance);
   const isPriced = designs.some(({ totalCost }) => totalCost);
   const hasUnpricedHarm = designs.some(({ services }) =>
-    services.some((service) => service.meanLoss !== undefined || isNotablyDegraded(service)),
+    services.some((service) => service.recovery.meanLoss !== undefined || isNotablyDegraded(service)),
   );
   return [
     isDrill(data) && SCRIPTED_FAULTS_NOTE,

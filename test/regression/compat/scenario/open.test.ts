@@ -7,7 +7,10 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { editableSettingsOf } from "../../../../src/analysis/interactive/editable-settings.ts";
 import { exportYaml } from "../../../../src/analysis/interactive/export-yaml.ts";
-import { baselineValuesOf, checkParameterPathsExist } from "../../../../src/analysis/sweep/designs/points.ts";
+import {
+  baselineValuesOf,
+  checkParameterPathsExist,
+} from "../../../../src/analysis/sweep/designs/design-scenarios.ts";
 import { quantityOf } from "../../../../src/analysis/sweep/parameters/parameter.ts";
 import { loadScenario } from "../../../../src/index.ts";
 import { compile, parseScenario, parseVariants, ScenarioError } from "../../../../src/scenario/index.ts";

@@ -5,7 +5,7 @@
  * may miss its nominal value by 4 standard errors.
  */
 import { beforeAll, describe, expect, it } from "vitest";
-import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
+import { compareDesigns } from "../../../../src/analysis/compare/comparison.ts";
 import type { Difference } from "../../../../src/analysis/study/differences/difference.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
@@ -47,7 +47,7 @@ function comparisonsOf(text: string, comparisons: number, replications: number):
       record.add(simulations[i].take());
       return record;
     });
-    return compareVariants(records, CONFIDENCE).filter(({ metric }) => metric === "downtime_per_year");
+    return compareDesigns(records, CONFIDENCE).filter(({ metric }) => metric === "downtime_per_year");
   });
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { variantModelDifferences } from "../../../../src/analysis/compare/variant-changes.ts";
+import { modelDifferences } from "../../../../src/analysis/compare/design-changes.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
 
 const SITE = `
@@ -22,7 +22,7 @@ services:
 `;
 
 const changesOf = (change: string) =>
-  variantModelDifferences(parseVariants(`${SITE}variants: {other: {${change}}}`, "base.yaml").map(compile));
+  modelDifferences(parseVariants(`${SITE}variants: {other: {${change}}}`, "base.yaml").map(compile));
 
 describe("the software of a service", () => {
   it.each([
@@ -54,7 +54,7 @@ describe("the software of a service", () => {
 
   it("is the same on all platforms of the bundled comparison", () => {
     const path = "scenarios/same-workload.yaml";
-    const changes = variantModelDifferences(parseVariants(readFileSync(path, "utf8"), path).map(compile));
+    const changes = modelDifferences(parseVariants(readFileSync(path, "utf8"), path).map(compile));
     for (const service of ["kubernetes-api", "worker-capacity", "management-plane"])
       expect(changes.hasSameSoftware(service), service).toBe(true);
   });

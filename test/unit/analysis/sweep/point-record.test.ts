@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import {
   DesignAccumulator,
   REPLICATION_GROUP_COUNT,
-} from "../../../../src/analysis/sweep/simulation/point-record.ts";
+} from "../../../../src/analysis/sweep/simulation/design-accumulator.ts";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { runReplicationTask } from "../../../../workers/task.ts";

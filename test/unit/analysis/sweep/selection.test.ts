@@ -41,7 +41,7 @@ function run(
   }));
   const eligible = [...designs.keys()].filter((design) => !designs[design].isOverloaded);
   const selector = createDesignSelector(
-    { candidates: designs.map(candidateOf), services: watched, eligible, observations },
+    { summaries: designs.map(candidateOf), services: watched, eligible, observations },
     options,
   );
   for (let wanted = selector.wanted(); wanted.length > 0; wanted = selector.wanted()) {

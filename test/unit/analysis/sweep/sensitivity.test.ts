@@ -10,7 +10,7 @@ import { quantityOf, type SweepParameter } from "../../../../src/analysis/sweep/
 import {
   DesignAccumulator,
   type SweepDesignResult,
-} from "../../../../src/analysis/sweep/simulation/point-record.ts";
+} from "../../../../src/analysis/sweep/simulation/design-accumulator.ts";
 import { runReplicationTask } from "../../../../workers/task.ts";
 import { StubSimulator, YEAR } from "../../../support/simulator.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { reportedServicesOfDesign, summarizeDesign } from "../../../../src/analysis/study/design-summary.ts";
-import { DesignAccumulator } from "../../../../src/analysis/sweep/simulation/point-record.ts";
+import { DesignAccumulator } from "../../../../src/analysis/sweep/simulation/design-accumulator.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { Evaluation } from "../../../../src/runner/evaluation/evaluation.ts";

@@ -15,7 +15,7 @@ function design(mean, { swing = 0, slo = undefined, replications = 30, above = 0
   );
   const margins = { below: 0, above: above / YEAR };
   return {
-    candidate: {},
+    summary: {},
     replications,
     services: [{ name: "web", thresholds, metrics: { downtime_per_year: { estimate: mean } } }],
     samples: [

@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
+import { compareDesigns } from "../../../../src/analysis/compare/comparison.ts";
 import { readResultsForReport } from "../../../../src/report/read/results.ts";
 import type { RunReportData } from "../../../../src/report/read/run-data.ts";
 import { writeReport } from "../../../../src/report/write.ts";
@@ -77,7 +77,7 @@ describe("a folder of several runs", () => {
     const results = await readResultsForReport(inFolder("c"));
     if (results.kind !== "several") throw new Error("one run");
     const records = finished.map(({ accumulator }) => accumulator);
-    expect(results.differences).toEqual(compareVariants(records, 0.95));
+    expect(results.differences).toEqual(compareDesigns(records, 0.95));
     expect(results.runs.map(({ result }) => result.run.scenario.name)).toEqual(["a", "four"]);
   });
 });
@@ -157,7 +157,7 @@ describe("reading invalid results", () => {
     await expect(readResultsForReport(inFolder("c"))).rejects.toThrow("does not list ..");
     edit(inFolder("c"), (run) => Object.assign(run, { variants: [] }));
     await expect(readResultsForReport(inFolder("c"))).rejects.toThrow(
-      "no variant of this comparison was finished",
+      "no design of this comparison was finished",
     );
   });
 });

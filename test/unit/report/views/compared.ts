@@ -2,8 +2,8 @@
 
 import { join } from "node:path";
 import picocolors from "picocolors";
-import { recommendVariant } from "../../../../src/analysis/compare/choice.ts";
-import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
+import { recommendDesign } from "../../../../src/analysis/compare/choice.ts";
+import { compareDesigns } from "../../../../src/analysis/compare/comparison.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
 import { conclusionsOfRuns } from "../../../../src/report/views/compare/conclusion.ts";
 import { comparisonAnswer } from "../../../../src/report/views/compare/headline.ts";
@@ -21,14 +21,14 @@ export async function compared(folder: string, scenario: string, replications: n
     finished.push(await runInto(join(folder, `v${i}`), scenario, { name: "base", variant, replications }));
   const models = variants.map(compile);
   const accumulators = finished.map(({ accumulator }) => accumulator);
-  const differences = compareVariants(accumulators, 0.95, NO_PARAMETER_UNCERTAINTY, models);
+  const differences = compareDesigns(accumulators, 0.95, NO_PARAMETER_UNCERTAINTY, models);
   const runs = finished.map(({ result }) => result);
   const simulated = finished.map((run, i) => ({
     ...run,
     model: models[i],
     overloadOf: async () => undefined,
   }));
-  const recommendation = await recommendVariant(simulated, { confidence: 0.95, workers: 1 });
+  const recommendation = await recommendDesign(simulated, { confidence: 0.95, workers: 1 });
   const { title, sentences } = comparisonAnswer({ runs, differences, recommendation });
   const printable = runs.map((result) => ({ result, folder, replaced: false }));
   const document = severalRunsOutput(

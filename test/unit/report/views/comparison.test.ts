@@ -79,7 +79,7 @@ variants:
     expect(upper).toBeGreaterThan(Math.exp(-0.5) - Math.exp(-0.1));
     expect(upper - lower).toBeLessThan(0.08);
     expect(text).toMatch(
-      /calendar 30-day windows base \d+ % (3[6-9]|4[0-2]) % .* not met other .* −[23]\d points .* met/,
+      /calendar 30-day windows base not met (3[6-9]|4[0-2]) % .* other met .* −[23]\d points/,
     );
   });
 

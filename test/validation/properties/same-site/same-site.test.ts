@@ -1,7 +1,7 @@
 /** Tests that two descriptions of the same site give the same answer. */
 import { writeFileSync } from "node:fs";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
+import { compareDesigns } from "../../../../src/analysis/compare/comparison.ts";
 import { ALL_PLATFORMS } from "../../../../src/catalog/platforms/index.ts";
 import { QuorumElections } from "../../../../src/engine/mechanisms/quorums/elections.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
@@ -86,7 +86,7 @@ describe.each(ALL_PLATFORMS.map(({ name }) => name))("on %s", (platform) => {
       });
       // The copies of a `count` share their mean, so only their total must stay the same.
       const keyOf = ({ service, metric }) => `${service.replace(/-\d+$/, "")} ${metric}`;
-      return groupByKey(compareVariants(runs, 0.95), keyOf)
+      return groupByKey(compareDesigns(runs, 0.95), keyOf)
         .map(
           ([key, copies]) =>
             `${key} ${copies.length} ${sumBy(copies, ({ estimate }) => estimate).toPrecision(10)}`,

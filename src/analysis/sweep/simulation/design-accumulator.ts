@@ -1,4 +1,4 @@
-/** Accumulates the replications of one design point of a sweep and reduces them to estimates. */
+/** Accumulates the replications of one design of a sweep and reduces them to estimates. */
 
 import { type ModelSummary, RunAccumulator } from "../../../metrics/accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../../metrics/accumulators/service-accumulator.ts";
@@ -59,13 +59,13 @@ import type { Warning } from "../../../warnings/warning.ts";
 import type { DesignSummary, ReportedService } from "../../study/design-summary.ts";
 import { withoutPricesOf } from "../../study/differences/shared-prices.ts";
 import type { StudiedDesign } from "../../study/studied-design.ts";
-import type { DesignPoint } from "../designs/design.ts";
+import type { DesignValues } from "../designs/design.ts";
 import type { DesignObservations } from "../selection/selector.ts";
 
-/** The estimates for a design point, from the replications that were simulated. */
+/** The estimates for a design, from the replications that were simulated. */
 export interface SweepDesignResult
   extends Partial<Pick<RunEstimates, "quorums" | "cost">>,
-    Omit<StudiedDesign, "number" | "candidate"> {
+    Omit<StudiedDesign, "number" | "summary"> {
   readonly replications: number;
   readonly sets?: readonly Omit<ServiceSetResult, "services">[];
   /** The estimates for each reported service. The list is empty if there are no replications. */
@@ -91,16 +91,16 @@ export interface SweepDesignResult
   readonly findings?: DesignFindings;
 }
 
-/** A design point with its parameter values and simulation results. */
+/** A design with its parameter values and simulation results. */
 export interface SimulatedDesign extends SweepDesignResult {
   readonly number: number;
   readonly label?: string;
   /**
-   * The value of each parameter. If the design point does not change a parameter, this is the baseline value,
+   * The value of each parameter. If the design does not change a parameter, this is the baseline value,
    * or undefined if the scenario has none.
    */
-  readonly values: DesignPoint;
-  readonly candidate: DesignSummary;
+  readonly values: DesignValues;
+  readonly summary: DesignSummary;
 }
 
 /**
@@ -124,7 +124,7 @@ export interface DesignServiceEstimates extends ServiceEstimates {
   readonly costOfDowntime?: Interval;
 }
 
-/** The result of a design point that has no replications. */
+/** The result of a design that has no replications. */
 export const EMPTY_SWEEP_DESIGN_RESULT: SweepDesignResult = {
   replications: 0,
   services: [],
@@ -132,7 +132,7 @@ export const EMPTY_SWEEP_DESIGN_RESULT: SweepDesignResult = {
 };
 
 /**
- * The number of groups into which the replications of a design point are divided. The variation between
+ * The number of groups into which the replications of a design are divided. The variation between
  * groups lets sensitivity measures separate sampling error from real effects.
  */
 export const REPLICATION_GROUP_COUNT = 30;
@@ -151,7 +151,7 @@ export interface FirstStage {
 
 /**
  * The maximum number of outages kept per service, at 56 bytes each. A sweep with `--select` holds the records
- * of up to 200 design points in memory, and this many outages estimate any quantile well enough. A design
+ * of up to 200 designs in memory, and this many outages estimate any quantile well enough. A design
  * with an SLO for windows or years uses the larger limit of `quorate run` instead, because such SLOs are
  * judged from the stored outages.
  */

@@ -1,4 +1,4 @@
-/** Builds and validates the models for the design points of a sweep. */
+/** Builds and validates the models for the designs of a sweep. */
 
 import { slosOf } from "../../../metrics/definitions/service/thresholds.ts";
 import {
@@ -29,7 +29,7 @@ import type { DesignChanges } from "./reference-designs.ts";
 import { modelStructureKey } from "./structure-key.ts";
 
 /**
- * The maximum number of distinct error messages to print for invalid design points. The rest are only
+ * The maximum number of distinct error messages to print for invalid designs. The rest are only
  * counted.
  */
 const MESSAGES_MAX = 5;
@@ -103,7 +103,7 @@ export function withoutBaselineValues(
 }
 
 /**
- * Returns a function that reads the scenario of a design point. Scenarios are not cached, because together
+ * Returns a function that reads the scenario of a design. Scenarios are not cached, because together
  * they may not fit in memory.
  */
 export function scenarioReaderOf(
@@ -119,18 +119,18 @@ export function scenarioReaderOf(
 }
 
 /**
- * Compiles every design point once, and returns their summaries and the inputs in which they differ. If any
+ * Compiles every design once, and returns their summaries and the inputs in which they differ. If any
  * are invalid, throws a single UsageError with their parameter values and problems.
  */
 export function compileAndCheckDesigns(
   parameters: readonly SweepParameter[],
   { points }: DesignMatrix,
   scenarioOf: (point: number) => ResolvedScenario,
-): { candidates: DesignSummary[]; structures: string[]; inputs: VaryingInput[] } {
+): { summaries: DesignSummary[]; structures: string[]; inputs: VaryingInput[] } {
   const varied = new VaryingInputCollector();
   const messages = new Map<string, number[]>();
   const structures: string[] = [];
-  const candidates = points.flatMap((_, number) => {
+  const summaries = points.flatMap((_, number) => {
     try {
       const scenario = scenarioOf(number);
       varied.add(scenario.values);
@@ -147,7 +147,7 @@ export function compileAndCheckDesigns(
       return [];
     }
   });
-  if (messages.size === 0) return { candidates, structures, inputs: varied.varying() };
+  if (messages.size === 0) return { summaries, structures, inputs: varied.varying() };
   const reports = [...messages].slice(0, MESSAGES_MAX).map(([message, [first, ...others]]) => {
     const subject = others.length === 0 ? "is" : `and ${others.length} more are`;
     return `design ${first} (${designChangesText(parameters, points[first])}) ${subject} invalid:\n${message}`;
@@ -157,18 +157,18 @@ export function compileAndCheckDesigns(
 }
 
 /**
- * Throws a UsageError unless the design points are comparable: they must have a service in common, and their
+ * Throws a UsageError unless the designs are comparable: they must have a service in common, and their
  * costs must use the same currency and period.
  */
 export function checkDesignsComparable(
-  candidates: readonly DesignSummary[],
+  summaries: readonly DesignSummary[],
   services: readonly string[],
 ): void {
   if (services.length === 0)
     throw new UsageError(
       "the designs have no service in common to compare; keep at least one service in every design",
     );
-  const costs = candidates.flatMap(({ costUnit }) => costUnit ?? []);
+  const costs = summaries.flatMap(({ costUnit }) => costUnit ?? []);
   for (const { currency, period } of costs) {
     if (currency !== costs[0].currency)
       throw new UsageError(
@@ -183,8 +183,8 @@ export function checkDesignsComparable(
  * Throws a UsageError for an SLO whose error budget is zero, because no number of replications can confirm
  * such an SLO.
  */
-export function checkNonzeroErrorBudgets(candidates: readonly DesignSummary[]): void {
-  for (const service of candidates.flatMap(({ services }) => services)) {
+export function checkNonzeroErrorBudgets(summaries: readonly DesignSummary[]): void {
+  for (const service of summaries.flatMap(({ services }) => services)) {
     const absolute = slosOf(service).find(({ limit }) => limit === 0);
     if (absolute === undefined) continue;
     const name = JSON.stringify(service.name);

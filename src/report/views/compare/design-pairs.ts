@@ -1,4 +1,4 @@
-/** Looks up the paired differences between variants. */
+/** Looks up the paired differences between designs. */
 import type { ComparisonRecommendation } from "../../../analysis/compare/choice.ts";
 import type { Difference } from "../../../analysis/study/differences/difference.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
@@ -59,7 +59,7 @@ export class PairwiseDifferences {
   }
 
   /**
-   * Returns how much lower the metric is in `a` than in `b`. Returns 0 if the two variants were not compared.
+   * Returns how much lower the metric is in `a` than in `b`. Returns 0 if the two designs were not compared.
    */
   saved(a: string, b: string): Estimate {
     const { variant = b, estimate = 0, lower = 0, upper = 0 } = this.between(a, b) ?? {};

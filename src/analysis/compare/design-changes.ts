@@ -1,23 +1,23 @@
-/** Compares the compiled models of variants to find out in which respects they differ. */
+/** Compares the compiled models of designs to find out in which respects they differ. */
 
 import { hasSameSoftwareExposure, softwareExposureFinder } from "../../model/causes/software.ts";
 import { isRebalanced } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 import { siteOf } from "../study/design-summary.ts";
 
-export interface VariantModelDifferences {
+export interface ModelDifferences {
   /**
-   * Returns whether every variant that has a service with one of `names` exposes it to the same software
+   * Returns whether every design that has a service with one of `names` exposes it to the same software
    * faults.
    */
   hasSameSoftware(...names: readonly string[]): boolean;
-  /** Whether a cluster has the same name and platform in two variants, but different rebalancing policies. */
+  /** Whether a cluster has the same name and platform in two designs, but different rebalancing policies. */
   readonly changesRebalancing: boolean;
-  /** Returns whether the two named variants simulate the same site, apart from its rebalancing. */
+  /** Returns whether the two named designs simulate the same site, apart from its rebalancing. */
   isSameSite(a: string, b: string): boolean;
 }
 
-export function variantModelDifferences(models: readonly Model[]): VariantModelDifferences {
+export function modelDifferences(models: readonly Model[]): ModelDifferences {
   const exposures = models.map(softwareExposureFinder);
   const rebalancers = new Map<string, string>();
   const changesRebalancing = models
