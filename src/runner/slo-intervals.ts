@@ -10,6 +10,7 @@ import {
 import { tolerancesOf } from "../engine/rare-events/planning/tolerance.ts";
 import type { ExceedanceAccumulator } from "../metrics/accumulators/exceedances.ts";
 import type { ServiceRecords } from "../metrics/accumulators/run-accumulator.ts";
+import { PRICED_SERVICES, type Total } from "../metrics/accumulators/total-accumulator.ts";
 import { FOR_SIZING } from "../metrics/definitions/service/account-margins.ts";
 import {
   exceedancePseudoValues,
@@ -19,7 +20,8 @@ import {
   unavailabilitiesOfRun,
   unavailabilitiesWithSamplingError,
 } from "../metrics/definitions/service/unavailability.ts";
-import { explicitLongRunTarget } from "../model/services.ts";
+import { weightedShares, weightedUnavailability } from "../metrics/definitions/service/weighted.ts";
+import { explicitLongRunTarget, hasObjective } from "../model/services.ts";
 import { unavailabilityInterval } from "../statistics/availability.ts";
 import type { Interval } from "../statistics/interval.ts";
 import { momentsOf } from "../statistics/moments.ts";
@@ -62,7 +64,7 @@ function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizin
     totals.map(({ estimate }) => YEAR * estimate),
     accumulator.services.map(({ degradedShares }) => YEAR * momentsOf(degradedShares.values()).mean),
   );
-  return totals.map((total, service): RunSizingEstimate => {
+  const ofServices = totals.map((total, service): RunSizingEstimate => {
     const objectives = accumulator.model.services[service];
     const { counted, degradedShares, recovery, losses } = accumulator.services[service];
     const countsAll =
@@ -103,6 +105,36 @@ function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizin
     if (intervals.length === 0) return { ...total, exemption };
     return intervals.reduce((widest, interval) => (widthOf(interval) > widthOf(widest) ? interval : widest));
   });
+  // A total takes the place of the members of a set that have no SLO. Any other member must satisfy both.
+  for (const { total } of accumulator.totals.toReversed()) {
+    const interval = sizingEstimateOfTotal(accumulator, total, confidence);
+    const { members } = total;
+    const isMain = members.some(({ service }) => !ofServices[service].exemption);
+    if (!isMain || YEAR * members.length * interval.upper < ANNUAL_DOWNTIME_FLOOR) continue;
+    for (const { service } of members) {
+      const own = ofServices[service];
+      const isLeftToTotal =
+        total.name !== PRICED_SERVICES &&
+        !hasObjective(accumulator.model.services[service]) &&
+        accumulator.services[service].losses === undefined;
+      if (isLeftToTotal || (!own.exemption && widthOf(interval) > widthOf(own)))
+        ofServices[service] = interval;
+    }
+  }
+  return ofServices;
+}
+
+/** Returns the mean unavailability of the members of `total`, with its sampling error. */
+function sizingEstimateOfTotal(
+  { services, uncertainty }: ServiceRecords,
+  { name, members }: Total,
+  confidence: number,
+): RunSizingEstimate {
+  const shares = weightedShares(services, members);
+  const interval = uncertainty.isNone
+    ? weightedUnavailability(services, members, { confidence, uncertainty, ...FOR_SIZING })
+    : uncertainty.samplingError(unavailabilityInterval(shares, confidence), shares);
+  return { ...interval, figure: `the total of ${name === PRICED_SERVICES ? "the priced services" : name}` };
 }
 
 /** Returns, for each service, the estimate whose precision is tested against `goal`. */

@@ -11,7 +11,7 @@ export function twoMemberQuorumWarnings(
 ): ScenarioFinding[] {
   return services.flatMap(({ name, oneOf = name, terms }) => {
     const quorumParts = terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "quorum"));
-    return Object.entries(written[oneOf].quorum ?? {}).flatMap(
+    return Object.entries(written[oneOf]?.quorum ?? {}).flatMap(
       ([quorum, { members }], i): ScenarioFinding[] => {
         if (quorums[quorumParts[i].index].members.length !== 2) return [];
         const parts = [oneOf, ...members.flatMap(({ names }) => names)];

@@ -164,7 +164,11 @@ function sensitivitiesOf(
   { replications, confidence, seed }: SweepRunOptions,
 ): SensitivityRow[] {
   const isComplete = designs.map((design) => design.replications >= replications);
-  return services.flatMap((service) =>
+  const complete = designs.filter((_, number) => isComplete[number]);
+  const totals = (complete[0]?.totals ?? [])
+    .map(({ name }) => name)
+    .filter((name) => complete.every((design) => design.totals?.some((total) => total.name === name)));
+  return [...services, ...totals].flatMap((service) =>
     sensitivityOf(
       service,
       design,

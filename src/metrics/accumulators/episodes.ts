@@ -158,6 +158,7 @@ export function episodeTotalsOfBranches(
     weights: weights.values(),
     replicationOf: replicationOf.values(),
   };
+  if (!outages.blocksEpisodes) return episodes;
   return withBlockingCorrection(
     episodes,
     lengths.values().map((length) => length / span),

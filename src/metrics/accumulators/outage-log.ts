@@ -42,6 +42,8 @@ export class SimulatedOutageStore {
   readonly previous = new NumberList();
   /** The indexes of the outages that began before the observed time, whose durations are unknown. */
   readonly earlier = new Set<number>();
+  /** Whether an episode of outages keeps others from starting while it lasts. */
+  blocksEpisodes = true;
   readonly warmUp: number;
   readonly #outagesMax: number;
   /**

@@ -20,6 +20,7 @@ import { servicesCoveredByAccount } from "../../engine/rare-events/evidence/acco
 import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-prescan.ts";
 import { settlingOf } from "../../engine/settling/settling.ts";
 import { nonInfrastructureCauses } from "../../model/causes/infrastructure.ts";
+import { likeCauseNames } from "../../model/causes/like-causes.ts";
 import type { CostModel } from "../../model/cost.ts";
 import type { WeeklySchedule } from "../../model/hours.ts";
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
@@ -71,6 +72,7 @@ import {
   ServiceAccumulators,
 } from "./service-accumulators.ts";
 import { assumedPauseOf, type DatastorePause } from "./service-pauses.ts";
+import type { TotalAccumulator } from "./total-accumulator.ts";
 import { ViolationCauseAccumulator } from "./violation-causes.ts";
 
 /**
@@ -108,6 +110,8 @@ export interface ModelSummary
     readonly hasData?: true;
   })[];
   readonly causes: readonly string[];
+  /** Returns the names under which a total lists the `causes`. Like components share one. */
+  readonly likeCauses?: () => readonly string[];
   /**
    * The indexes in `causes` of the root causes that are not infrastructure: software, changes and operator
    * errors.
@@ -202,6 +206,7 @@ export function summarizeModel(
     name: model.name,
     services: model.services,
     causes: causeNames(model),
+    likeCauses: () => likeCauseNames(model),
     softwareCauses: nonInfrastructureCauses(model),
     sources: forcibleFailureClasses(model).map((each) =>
       plan?.lasting?.includes(each.name) ? { ...each, lasts: Math.max(each.lasts, model.horizon / 2) } : each,
@@ -256,7 +261,7 @@ function restartingClusters({ clusters, groups }: Model): string[] {
 /** The part of an accumulator from which downtimes and SLO verdicts are estimated. */
 export type ServiceRecords = Pick<
   RunAccumulator,
-  "model" | "services" | "uncertainty" | "replications" | "add"
+  "model" | "services" | "totals" | "uncertainty" | "replications" | "add"
 >;
 
 /** Limits an accumulator to what a design of a sweep needs. It then has no cut sets and no importance. */
@@ -317,6 +322,10 @@ export class RunAccumulator {
     this.violationCauses = model.createViolationCauses?.();
     const columns = ACTIVITY_COLUMNS.map((name) => [name, new NumberList()]);
     this.activity = Object.fromEntries(columns) as Record<ActivityColumn, NumberList>;
+  }
+
+  get totals(): readonly TotalAccumulator[] {
+    return this.#serviceAccumulators.totals;
   }
 
   get attributed(): readonly DowntimeAttributionAccumulator[] {

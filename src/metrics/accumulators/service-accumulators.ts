@@ -7,6 +7,7 @@ import {
 import type { AccountEntry } from "../../engine/rare-events/evidence/account.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-prescan.ts";
 import { maxMeanDowntimeForSlos } from "../../engine/rare-events/planning/downtime-floor.ts";
+import type { CostModel } from "../../model/cost.ts";
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
 import type { DriftScope } from "../../model/start/drift-scope.ts";
 import type { HeavyTail, UnsettledCause } from "../../model/start/start.ts";
@@ -27,10 +28,13 @@ import { NO_PLANNED_DOWNTIME } from "./outage-log.ts";
 import { type ServiceAccumulationSettings, ServiceAccumulator } from "./service-accumulator.ts";
 import { POOLING_FALSE_ALARMS, ServicePool } from "./service-pool.ts";
 import { TakenSamples } from "./taken-samples.ts";
+import { TotalAccumulator, totalsOf } from "./total-accumulator.ts";
 
 /** The properties of a model that are needed to accumulate and estimate the downtime of its services. */
 export interface ModelForServiceEstimates {
-  readonly services: readonly (ServiceAccumulationSettings & Partial<Pick<Service, "terms" | "objective">>)[];
+  readonly services: readonly (ServiceAccumulationSettings &
+    Partial<Pick<Service, "terms" | "objective" | "oneOf">>)[];
+  readonly cost?: CostModel;
   /** The classes of similar failures that importance sampling injects. */
   readonly sources?: readonly FailureClass[];
   readonly regularChances?: readonly number[];
@@ -69,10 +73,10 @@ export function serviceTablesOf({ services }: Pick<ModelForServiceEstimates, "se
 }
 
 export class ServiceAccumulators {
-  /**
-   * The running statistics of each service, by service index. Undefined for services that are not tracked.
-   */
+  /** The totals over services. They are tracked only if all services are. */
+  readonly totals: readonly TotalAccumulator[];
   readonly #warmUp: number;
+  /** The running statistics of each service, by its index. It is undefined if the service is not tracked. */
   readonly #byNumber: readonly (ServiceAccumulator | undefined)[];
   readonly #hasLosses: boolean;
   readonly #taken: TakenSamples | undefined;
@@ -84,6 +88,7 @@ export class ServiceAccumulators {
   constructor(
     {
       services,
+      cost,
       warmUp,
       horizon,
       sources = [],
@@ -127,6 +132,11 @@ export class ServiceAccumulators {
       accumulator.overcountedShare = () =>
         accumulator.hasBranches ? downtimeOverestimateBound(sources, horizon, accumulator.replications) : 0;
     }
+    this.totals = (numbers === undefined ? totalsOf({ services, cost }) : []).map((total) => {
+      const accumulator = new TotalAccumulator(total, warmUp, horizon, outagesMax);
+      accumulator.mean.regularChances = regularChances;
+      return accumulator;
+    });
     if (numbers === undefined)
       for (const members of exchangeable) this.#pool(members, POOLING_FALSE_ALARMS / exchangeable.length);
   }
@@ -173,6 +183,8 @@ export class ServiceAccumulators {
     )) {
       const replication = totals.columns.replication[row];
       const began = counts.subarray(row, row + this.#byNumber.length);
+      const downtimes = downtime_s.subarray(row, row + this.#byNumber.length);
+      const firstNatural = natural;
       const isEarlier = earlierOutageTest(outages.columns, { first, end }, began, this.#warmUp);
       rows.fill(0);
       for (let outage = first; outage < end; outage++) rows[service[outage]]++;
@@ -203,6 +215,12 @@ export class ServiceAccumulators {
         this.#byNumber[losses.columns.service[loss]]?.addLoss(losses.columns, loss);
       for (; unforced !== undefined && unforced.columns.replication[natural] === replication; natural++)
         this.#byNumber[unforced.columns.service[natural]]?.addUnforced(unforced.columns, natural);
+      for (const total of this.totals)
+        total.addReplication(
+          downtimes,
+          { columns: outages.columns, first, end },
+          unforced && { columns: unforced.columns, first: firstNatural, end: natural },
+        );
     }
   }
 }

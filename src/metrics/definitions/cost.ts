@@ -7,9 +7,10 @@ import type { CostModel, DowntimeCost } from "../../model/cost.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { formatMoney, formatMoneyInterval } from "../../text/format/format.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
-import { type ConfidenceIntervalOptions, estimateShareOfTime } from "./estimators.ts";
+import { weightedByPrice } from "../accumulators/total-accumulator.ts";
+import type { ConfidenceIntervalOptions } from "./estimators.ts";
 import { type MetricCatalog, type MetricFamily, valueWithoutInterval } from "./metric.ts";
-import { estimateWidenedTimeShare, widenedByMargins } from "./service/account-margins.ts";
+import { weightedShares, weightedUnavailability } from "./service/weighted.ts";
 
 /** The placeholder unit of all cost metrics. In metrics.arrow, the scenario's currency replaces it. */
 export const CURRENCY_PLACEHOLDER = "currency";
@@ -83,27 +84,14 @@ function formatExactCost({ estimate }: Interval, currency: string) {
   return { estimate: formatMoney(estimate, currency), interval: "" };
 }
 
-/**
- * Estimates the total cost of downtime over the scenario's costing period. Simultaneous outages correlate the
- * services, so the confidence interval is computed from the price-weighted mean of the services'
- * unavailabilities in each replication. Whatever widens the interval of a service also widens this one.
- */
+/** Estimates the total cost of downtime over the scenario's costing period. */
 function downtimeCost({ accumulators, downtime, period, ...options }: DowntimeSource): Interval | undefined {
   const rate = downtime.reduce((sum, { perSecond }) => sum + perSecond, 0);
   if (rate === 0) return undefined;
-  const weighted = downtimeCostsPerSecond(accumulators, downtime).map((cost) => cost / rate);
-  const margins = { below: 0, above: 0 };
-  for (const { service, perSecond } of downtime) {
-    const sampled = estimateShareOfTime(accumulators[service].downtimeShares.values(), options);
-    const widened = estimateWidenedTimeShare(accumulators[service], "downtime", options);
-    margins.below += (perSecond / rate) * (sampled.lower - widened.lower);
-    margins.above += (perSecond / rate) * (widened.upper - sampled.upper);
-  }
-  const share = widenedByMargins(estimateShareOfTime(weighted, options), margins, 1, 0, (interval) => ({
-    ...interval,
-    method: `${interval.method}; widened like the downtime`,
-  }));
-  return scaleInterval(share, rate * period);
+  return scaleInterval(
+    weightedUnavailability(accumulators, weightedByPrice(downtime), options),
+    rate * period,
+  );
 }
 
 /** Returns, for each replication, the downtime cost of all services per second of observed time. */
@@ -111,10 +99,8 @@ export function downtimeCostsPerSecond(
   accumulators: readonly ServiceAccumulator[],
   downtime: readonly DowntimeCost[],
 ): Float64Array {
-  const costs = new Float64Array(accumulators[0].replications);
-  for (const { service, perSecond } of downtime) {
-    const shares = accumulators[service].downtimeShares.values();
-    for (let i = 0; i < costs.length; i++) costs[i] += perSecond * shares[i];
-  }
-  return costs;
+  return weightedShares(
+    accumulators,
+    downtime.map(({ service, perSecond }) => ({ service, weight: perSecond })),
+  );
 }

@@ -10,8 +10,10 @@ import {
 import { YEAR } from "../../text/units.ts";
 import type { NumberList } from "../accumulators/number-list.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
-import { type ConfidenceIntervalOptions, estimateRatePerYear, estimateShareOfTime } from "./estimators.ts";
+import { weightedEqually } from "../accumulators/total-accumulator.ts";
+import { type ConfidenceIntervalOptions, estimateRatePerYear } from "./estimators.ts";
 import type { MetricCatalog } from "./metric.ts";
+import { weightedUnavailability } from "./service/weighted.ts";
 
 interface SetSource extends ConfidenceIntervalOptions {
   readonly accumulators: readonly ServiceAccumulator[];
@@ -50,11 +52,7 @@ export const SERVICE_SET_METRICS = {
 } satisfies MetricCatalog<SetSource>;
 
 function unavailability({ accumulators, ...options }: SetSource): Interval {
-  const shares = sumsOf(accumulators.map(({ downtimeShares }) => downtimeShares));
-  return estimateShareOfTime(
-    shares.map((sum) => sum / accumulators.length),
-    options,
-  );
+  return weightedUnavailability(accumulators, weightedEqually([...accumulators.keys()]), options);
 }
 
 /** Returns the sum of `columns` for each replication. */

@@ -7,6 +7,7 @@ import { countNonZero } from "../../statistics/sizing-sample.ts";
 import { NO_PARAMETER_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { ModelSummary, RunAccumulator, ServiceRecords } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
+import { identicalServiceSets } from "../accumulators/sets.ts";
 import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../definitions/cost.ts";
 import {
   collectMetricFamilyValues,
@@ -36,7 +37,7 @@ import { componentImportanceRows } from "./importance.ts";
 import { estimateQuorums, sourceOfAllQuorums } from "./quorums.ts";
 import type { RunEstimates, ServiceEstimates, ServiceResult, ServiceSetResult } from "./result.ts";
 import { rootCauseRiskRows } from "./risks.ts";
-import { identicalServiceSets } from "./sets.ts";
+import { estimateTotals } from "./totals.ts";
 
 export function estimateRun(accumulator: RunAccumulator, confidence: number): RunEstimates {
   if (accumulator.replications === 0)
@@ -54,6 +55,7 @@ export function estimateRun(accumulator: RunAccumulator, confidence: number): Ru
       services: members.map((member) => services[member]),
       metrics,
     })),
+    totals: estimateTotals(accumulator, confidence),
     risks: model.isMetricsOnly ? [] : rootCauseRiskRows(accumulator, confidence),
     causes: model.isMetricsOnly
       ? []

@@ -19,13 +19,16 @@ import { PLACEMENT_RULE_METRICS } from "../definitions/rule.ts";
 import { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
 import { DOWNTIME_SHARE_METRIC_FAMILIES } from "../definitions/service/shares.ts";
 import { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
+import { TOTAL_METRIC_FAMILIES, TOTAL_METRICS } from "../definitions/total.ts";
 import type { RunEstimates, ServiceEstimates, ServiceResult, ServiceSetResult } from "./result.ts";
 
 /** A row of metrics.arrow. Missing numbers are non-finite here, and null in the file and in JSON. */
 export type MetricRow = RowOf<typeof METRICS_TABLE>;
 
 /** The estimates of a run, or the subset of them that a sweep computes for each design. */
-type MetricSources = Partial<Pick<RunEstimates, "platform" | "quorums" | "changes" | "rules" | "cost">> & {
+type MetricSources = Partial<
+  Pick<RunEstimates, "platform" | "quorums" | "changes" | "totals" | "rules" | "cost">
+> & {
   readonly sets?: readonly Omit<ServiceSetResult, "services">[];
   readonly services: readonly (ServiceEstimates &
     Partial<Pick<ServiceResult, "shares" | "costOfDowntime">>)[];
@@ -34,7 +37,7 @@ type MetricSources = Partial<Pick<RunEstimates, "platform" | "quorums" | "change
 /**
  * Returns the rows of metrics.arrow: first for services, then for sets of identical services, and then for
  * the platform, placement rules and costs. Rows of the last three kinds have the scenario's name in their
- * `subject` column. The rows of quorums and changes follow.
+ * `subject` column. The rows of quorums, changes and totals follow.
  */
 export function metricRows(
   {
@@ -43,6 +46,7 @@ export function metricRows(
     platform = {},
     quorums = [],
     changes = [],
+    totals = [],
     rules = [],
     cost: costs = {},
   }: MetricSources,
@@ -109,6 +113,12 @@ export function metricRows(
       ),
     ]),
     ...changes.flatMap(({ name, metrics }) => rows(variant, ROLLOUT_METRICS, metrics, `/${name}`)),
+    ...totals.flatMap(({ name, metrics, each }) => [
+      ...rows(name, TOTAL_METRICS, metrics),
+      ...Object.entries(TOTAL_METRIC_FAMILIES).flatMap(([family, { unit }]) =>
+        familyRows(name, family, unit, each[family as keyof typeof each]),
+      ),
+    ]),
   ];
 }
 

@@ -15,6 +15,7 @@ import type { AvailabilitySloWithVerdict } from "../definitions/service/objectiv
 import type { DOWNTIME_SHARE_METRIC_FAMILIES } from "../definitions/service/shares.ts";
 import type { SloWithVerdict } from "../definitions/service/thresholds.ts";
 import type { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
+import type { TOTAL_METRIC_FAMILIES, TOTAL_METRICS } from "../definitions/total.ts";
 import type { ServiceRootCauseRow } from "./causes.ts";
 import type { CutSet } from "./cut-sets.ts";
 import type { ComponentImportanceRow } from "./importance.ts";
@@ -35,6 +36,8 @@ export interface RunEstimates {
    * `services`.
    */
   readonly sets: readonly ServiceSetResult[];
+  /** The totals over the priced services, and over each set. Empty for results of releases before 0.12.0. */
+  readonly totals?: readonly TotalResult[];
   /** The root causes of downtime, sorted by cost and then by downtime, highest first. */
   readonly risks: readonly RootCauseRiskRow[];
   /**
@@ -110,6 +113,13 @@ export interface ServiceSetResult {
   readonly services: readonly ServiceResult[];
   /** The metrics averaged over `services`. */
   readonly metrics: MetricValuesOf<typeof SERVICE_SET_METRICS>;
+}
+
+export interface TotalResult {
+  /** The name of a set, or "priced services". */
+  readonly name: string;
+  readonly metrics: MetricValuesOf<typeof TOTAL_METRICS>;
+  readonly each: MetricFamilyValuesOf<typeof TOTAL_METRIC_FAMILIES>;
 }
 
 interface PlacementRuleResult {

@@ -1,5 +1,6 @@
 /** Explains why an SLO got its verdict. Every output format takes its explanation from here. */
 
+import type { Interval } from "../../statistics/interval.ts";
 import { hasQualifier } from "../../statistics/qualifiers.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { isWidenedForUnsampledHarm } from "../definitions/service/account-margins.ts";
@@ -111,10 +112,16 @@ const WIDTH_RATIO_BY_CHANCE = 4;
  * than sampling error alone would.
  */
 export function isParameterUncertaintyDominant({ metrics, each }: ServiceEstimates): boolean {
-  const { downtime_per_year: total, downtime_per_year_luck: sampling } = metrics;
+  return (
+    each.doubt_share.length > 0 &&
+    isWiderThanByChance(metrics.downtime_per_year, metrics.downtime_per_year_luck)
+  );
+}
+
+/** Returns whether the interval `all` clearly exceeds the one for its `sampling` error alone. */
+export function isWiderThanByChance(all: Interval, sampling: Interval | undefined): boolean {
   return (
     sampling !== undefined &&
-    each.doubt_share.length > 0 &&
-    total.upper - total.lower > WIDTH_RATIO_BY_CHANCE * (sampling.upper - sampling.lower)
+    all.upper - all.lower > WIDTH_RATIO_BY_CHANCE * (sampling.upper - sampling.lower)
   );
 }

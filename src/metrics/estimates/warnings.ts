@@ -11,10 +11,10 @@ import type { WarningFinding } from "../../warnings/catalog.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { weightedOutageDowntimes } from "../accumulators/episodes.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
+import { identicalServiceSets } from "../accumulators/sets.ts";
 import { accountWarnings } from "./account-warnings.ts";
 import { driftWarnings } from "./drift-warnings.ts";
 import type { ServiceResult } from "./result.ts";
-import { identicalServiceSets } from "./sets.ts";
 
 /** The minimum number of replications with outages for a reliable estimate. */
 const REPLICATIONS_WITH_OUTAGES_MIN = 10;

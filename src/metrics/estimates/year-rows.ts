@@ -20,15 +20,28 @@ const MARKS: ReadonlyMap<number, YearRow["mark"]> = new Map([
   [0.99, "p99"],
 ]);
 
-/** Returns the rows of years.arrow, or an empty list if a replication is shorter than a year. */
-export function yearRows({ model, services, uncertainty }: RunAccumulator, confidence: number): YearRow[] {
-  return model.services.flatMap((service, i) => {
-    const years = annualDowntimeEstimators(services[i], confidence, uncertainty);
-    if (years === undefined) return [];
-    return [...quantilePoints(years), ...budgetPoints(service, services[i], years)]
-      .sort((a, b) => a.quantile - b.quantile || a.downtime_s - b.downtime_s)
-      .map((point) => ({ variant: model.name, service: service.name, ...point }));
-  });
+/**
+ * Returns the rows of years.arrow, first of the services and then of the totals. The list is empty if a
+ * replication is shorter than a year.
+ */
+export function yearRows(accumulator: RunAccumulator, confidence: number): YearRow[] {
+  const { model, services, totals, uncertainty } = accumulator;
+  const rowsOf = (service: string, points: readonly YearPoint[], factor = 1): YearRow[] =>
+    points
+      .toSorted((a, b) => a.quantile - b.quantile || a.downtime_s - b.downtime_s)
+      .map((point) => ({ variant: model.name, service, ...point, downtime_s: factor * point.downtime_s }));
+  return [
+    ...model.services.flatMap((service, i) => {
+      const years = annualDowntimeEstimators(services[i], confidence, uncertainty);
+      return years
+        ? rowsOf(service.name, [...quantilePoints(years), ...budgetPoints(service, services[i], years)])
+        : [];
+    }),
+    ...totals.flatMap(({ total, mean }) => {
+      const years = annualDowntimeEstimators(mean, confidence, uncertainty);
+      return years ? rowsOf(total.name, quantilePoints(years), total.members.length) : [];
+    }),
+  ];
 }
 
 function quantilePoints(years: PeriodDowntimeEstimators): YearPoint[] {

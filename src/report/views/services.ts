@@ -6,7 +6,12 @@
 import { isPooled } from "../../metrics/definitions/service/copies.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
-import type { Result, ServiceEstimates, ServiceResult } from "../../metrics/estimates/result.ts";
+import type {
+  Result,
+  ServiceEstimates,
+  ServiceResult,
+  ServiceSetResult,
+} from "../../metrics/estimates/result.ts";
 import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
@@ -53,9 +58,10 @@ export function importanceByService({ services }: Result): Map<ServiceResult, Se
 
 /**
  * Returns the `most` important services, and any further one that `isAlwaysShown`. A set of identical
- * services is represented by its worst member. Of equally important services without an SLO, entry points
- * come first, and the rest by descending downtime. In a scenario without roles, they keep their original
- * order instead, unless no service has an SLO and there are too many for one screen.
+ * services is represented by a member with its worst verdict, and the downtime closest to its mean. Of
+ * equally important services without an SLO, entry points come first, and the rest by descending downtime. In
+ * a scenario without roles, they keep their original order instead, unless no service has an SLO and there
+ * are too many for one screen.
  */
 export function servicesInDisplayOrder(result: Result, most = Infinity): ServiceResult[] {
   const { services, sets, run } = result;
@@ -66,7 +72,18 @@ export function servicesInDisplayOrder(result: Result, most = Infinity): Service
     a.metrics.availability.estimate - b.metrics.availability.estimate ||
     // Pooled copies tie, and only one with outages of its own can be replayed.
     Number(b.cutSets.length > 0) - Number(a.cutSets.length > 0);
-  const represented = new Set(sets.flatMap((set) => set.services.toSorted(worstFirst).slice(1)));
+  // Among many like services, the highest downtime is mostly luck.
+  const typicalFirst = ({ services: members, metrics }: ServiceSetResult): ServiceResult[] => {
+    const distanceOf = (member: ServiceResult): number =>
+      Math.abs(member.metrics.availability.estimate - metrics.mean_availability.estimate);
+    return members.toSorted(
+      (a, b) =>
+        importanceOf(a).urgency - importanceOf(b).urgency ||
+        distanceOf(a) - distanceOf(b) ||
+        worstFirst(a, b),
+    );
+  };
+  const represented = new Set(sets.flatMap((set) => typicalFirst(set).slice(1)));
   const roles = new Map(run.dependencies?.map(({ service, role }) => [service, role]));
   const shown = services.filter((service) => !represented.has(service));
   const hasNoSlo = ({ thresholds }: ServiceResult): boolean => overallVerdict(thresholds) === undefined;
@@ -101,13 +118,27 @@ export function yearlyCostCell({ run }: Result, cost: Interval | undefined): Cel
   return { estimate: `< ${formatRoughValue(yearly.upper, scale)}`, interval: "" };
 }
 
+/** Formats the yearly cost of all outages with its interval, if they have a price. */
+export function yearlyCostText(result: Result): string | undefined {
+  const {
+    run,
+    cost: { cost_downtime_period: cost },
+  } = result;
+  if (cost === undefined || run.cost === undefined || cost.estimate === 0)
+    return yearlyCostCell(result, cost)?.estimate;
+  const yearly = scaleInterval(cost, YEAR / run.cost.period_s);
+  return joinEstimateAndInterval(formatRoughInterval(yearly, moneyScale(run.cost.currency)));
+}
+
 /** Returns a cell with the name of `service` and the number of identical services that it represents. */
 export function serviceNameCell({ sets }: Result, service: ServiceResult): Cell {
   const set = sets.find(({ services }) => services.includes(service));
-  return {
-    estimate: service.name,
-    interval: set ? `${isPooled(service) ? "mean" : "worst"} of ${set.services.length}` : "",
-  };
+  if (set === undefined) return { estimate: service.name, interval: "" };
+  const verdict = overallVerdict(service.thresholds);
+  const alike = set.services.filter(({ thresholds }) => overallVerdict(thresholds) === verdict).length;
+  const { length } = set.services;
+  const kind = isPooled(service) ? "mean" : alike === length ? "typical" : `like ${alike}`;
+  return { estimate: service.name, interval: `${kind} of ${length}` };
 }
 
 /** Returns a note that `count` more services are not shown. `where` says where to find them. */

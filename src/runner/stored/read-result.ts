@@ -1,6 +1,7 @@
 /** Reads the result of a run from its results folder. */
 
 import { join } from "node:path";
+import { identicalServiceSets } from "../../metrics/accumulators/sets.ts";
 import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../../metrics/definitions/cost.ts";
 import { collectMetricFamilyValues, collectMetricValues } from "../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../metrics/definitions/platform.ts";
@@ -18,7 +19,7 @@ import { quorumsInRows } from "../../metrics/estimates/quorums.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import { type ResolvedInputs, readResolvedInputs } from "../../metrics/estimates/resolved-inputs.ts";
 import type { Result, ServiceResult } from "../../metrics/estimates/result.ts";
-import { identicalServiceSets } from "../../metrics/estimates/sets.ts";
+import { totalsInRows } from "../../metrics/estimates/totals.ts";
 import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damagedFileError, ResultsError } from "../../storage/results-error.ts";
@@ -96,6 +97,7 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
     platform: collectMetricValues(PLATFORM_METRICS, ofScenario),
     quorums: quorumsInRows(rows),
     changes: changesInRows(rows),
+    totals: totalsInRows(rows),
     rules: inputs.rules.map(({ name, must = false }) => ({
       name,
       must,

@@ -36,6 +36,7 @@ import { bindDisksToNearestArrays } from "./nearest-arrays.ts";
 import { compileCrews } from "./people.ts";
 import { compileScript } from "./script.ts";
 import { checkRecoveryObjectives, withSlosAdaptedToScriptedRun } from "./services/objectives.ts";
+import { addRemoteNeeds } from "./services/remote-needs.ts";
 import { addServices, servicesWithSelfFailureFlags } from "./services/services.ts";
 import { withUnmodeledCauses } from "./services/unmodeled.ts";
 import { addRulesAndDatastores, addSite, beginCompilation } from "./site.ts";
@@ -148,6 +149,7 @@ function assemble(compilation: Compilation, { name, scenario, records }: Resolve
   addDomainServers(compilation);
   addServices(compilation);
   placeVmsOnRealHosts(compilation);
+  if (compilation.diagnostics.length === 0) addRemoteNeeds(compilation);
   addPodNeeds(compilation);
   addCommonCauses(compilation);
   addFailureTriggers(compilation);

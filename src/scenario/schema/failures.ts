@@ -36,7 +36,7 @@ import { map, mapOfNamedEntries } from "./maps.ts";
 import {
   duration,
   jsonSchemaAllowingUncertain,
-  meanIntervalType,
+  meanIntervalOrNeverType,
   percentage,
   positiveDuration,
   quantity,
@@ -122,8 +122,8 @@ const rate: SchemaType<number> = {
 
 export const FAILURE_MODE_KEYS = {
   mtbf: optional(
-    meanIntervalType,
-    "mean time between failures (MTBF) per component, or a rate: `mtbf: 4 per year`",
+    meanIntervalOrNeverType,
+    "mean time between failures (MTBF) per component, or a rate: `mtbf: 4 per year`; `never` for a mode that only a hazard or script starts",
   ),
   afr: optional(
     list(rate),

@@ -20,6 +20,7 @@ import { PLACEMENT_RULE_METRICS } from "../../../src/metrics/definitions/rule.ts
 import { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../../../src/metrics/definitions/service/index.ts";
 import { DOWNTIME_SHARE_METRIC_FAMILIES } from "../../../src/metrics/definitions/service/shares.ts";
 import { SERVICE_SET_METRICS } from "../../../src/metrics/definitions/service-set.ts";
+import { TOTAL_METRIC_FAMILIES, TOTAL_METRICS } from "../../../src/metrics/definitions/total.ts";
 import { RUN_MANIFEST_SCHEMA } from "../../../src/metrics/estimates/manifest.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.ts";
 import * as shared from "../../../src/tables/schemas/columns.ts";
@@ -70,6 +71,7 @@ const generated = new Map([
     metricsTable(SERVICE_METRICS, { ...DOWNTIME_SHARE_METRIC_FAMILIES, ...SERVICE_METRIC_FAMILIES }),
   ],
   ["### Metrics of a service set", metricsTable(SERVICE_SET_METRICS)],
+  ["### Metrics of a total", metricsTable(TOTAL_METRICS, TOTAL_METRIC_FAMILIES)],
   ["### Metrics of the platform", platformTable()],
   ["### Metrics of a quorum", metricsTable(QUORUM_METRICS, QUORUM_METRIC_FAMILIES)],
   ["### Metrics of a change", metricsTable(ROLLOUT_METRICS, {}, "/CHANGE")],

@@ -16,9 +16,16 @@ export function unsharedPricedServices(
 
 /** Returns the records of `run` with no price on the services `names`. */
 export function withoutPricesOf(run: ServiceRecords, names: readonly string[]): ServiceRecords {
-  const { model, services, uncertainty, replications } = run;
+  const { model, services, totals, uncertainty, replications } = run;
   const add = run.add.bind(run);
   if (model.cost === undefined || names.length === 0) return run;
   const downtime = model.cost.downtime.filter(({ service }) => !names.includes(model.services[service].name));
-  return { services, uncertainty, replications, add, model: { ...model, cost: { ...model.cost, downtime } } };
+  return {
+    services,
+    totals,
+    uncertainty,
+    replications,
+    add,
+    model: { ...model, cost: { ...model.cost, downtime } },
+  };
 }

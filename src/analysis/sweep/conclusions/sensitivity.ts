@@ -42,9 +42,9 @@ const UNITS: Readonly<Record<SensitivityMeasure, string>> = {
 export const SENSITIVITY_REPLICATIONS_MIN = 10;
 
 /**
- * Returns how strongly each swept parameter affects `service`, using only the parameter combinations flagged
- * in `isComplete`. The list is empty if too few are complete, or if the method that generated the designs
- * supports no sensitivity measure. `uniform` supplies random numbers for the bootstrap.
+ * Returns how strongly each swept parameter affects `service`, which may be a total, using only the parameter
+ * combinations flagged in `isComplete`. The list is empty if too few are complete, or if the method that
+ * generated the designs supports no sensitivity measure. `uniform` supplies random numbers for the bootstrap.
  */
 export function sensitivityOf(
   service: string,
@@ -128,8 +128,8 @@ export function sensitivityRow(
   return normalizeRow(SENSITIVITY_TABLE, { ...labels, estimate, lower, upper, confidence, method });
 }
 
-function groupMeansOf({ services }: SweepDesignResult, name: string): ReplicationGroupMeans {
-  const service = services.find((summary) => summary.name === name);
+function groupMeansOf({ services, totals = [] }: SweepDesignResult, name: string): ReplicationGroupMeans {
+  const service = [...services, ...totals].find((summary) => summary.name === name);
   if (service === undefined) throw new Error(`${name} is not watched`);
   return service.groupMeans;
 }

@@ -4,13 +4,13 @@
  */
 
 import { z } from "zod";
+import { identicalServiceSets } from "../../../metrics/accumulators/sets.ts";
 import { isPooled } from "../../../metrics/definitions/service/copies.ts";
 import {
   leadingManifestFields,
   MANIFEST_SCENARIO_SCHEMA,
   RUN_MANIFEST_SCHEMA,
 } from "../../../metrics/estimates/manifest.ts";
-import { identicalServiceSets } from "../../../metrics/estimates/sets.ts";
 import { manifestScenarioOf } from "../../../runner/stored/described-scenario.ts";
 import { parseKeyPath } from "../../../scenario/paths.ts";
 import { PROVENANCE_SCHEMA } from "../../../storage/provenance.ts";

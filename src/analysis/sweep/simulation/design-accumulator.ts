@@ -19,7 +19,13 @@ import {
 } from "../../../metrics/estimates/estimate.ts";
 import { guessedDowntimeOf } from "../../../metrics/estimates/guessed-downtime.ts";
 import { estimateQuorums, sourceOfAllQuorums } from "../../../metrics/estimates/quorums.ts";
-import type { RunEstimates, ServiceEstimates, ServiceSetResult } from "../../../metrics/estimates/result.ts";
+import type {
+  RunEstimates,
+  ServiceEstimates,
+  ServiceSetResult,
+  TotalResult,
+} from "../../../metrics/estimates/result.ts";
+import { estimateTotals } from "../../../metrics/estimates/totals.ts";
 import {
   describeWorstUnseenFailure,
   hasUnseenFailures,
@@ -68,6 +74,7 @@ export interface SweepDesignResult
     Omit<StudiedDesign, "number" | "summary"> {
   readonly replications: number;
   readonly sets?: readonly Omit<ServiceSetResult, "services">[];
+  readonly totals?: readonly (TotalResult & Pick<DesignServiceEstimates, "groupMeans">)[];
   /** The estimates for each reported service. The list is empty if there are no replications. */
   readonly services: readonly DesignServiceEstimates[];
   /**
@@ -258,6 +265,11 @@ export class DesignAccumulator extends RunAccumulator implements DesignObservati
       services,
       groupCounts,
       sets: estimateSetMeans(this, confidence),
+      totals: estimateTotals(this, confidence).map((result, i) => {
+        const { total, mean } = this.totals[i];
+        const means = groupMeans(mean, groupCounts, groups);
+        return { ...result, groupMeans: means.map((seconds) => seconds * total.members.length) };
+      }),
       platform: estimateCatalogMetrics(PLATFORM_METRICS, {
         accumulator: this,
         quorums: sourceOfAllQuorums(this, confidence, unavailability),

@@ -49,6 +49,7 @@ import { recoverySection } from "./recovery.ts";
 import { samplingMethodBlocks } from "./reproduce.ts";
 import { runScreen } from "./screen.ts";
 import { NO_SUMMARY_LIMITS, ONE_SCREEN_SUMMARY_LIMITS, runSummary } from "./summary.ts";
+import { totalsSection } from "./totals.ts";
 import { uncertaintySection } from "./uncertainty.ts";
 
 /** A finished run, with the path of its results folder as the user gave it. */
@@ -104,6 +105,7 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
       importGapsSection(result.run.diagnostics),
       recoverySection(result),
       happened === undefined && [
+        totalsSection(result),
         accountSection(result, Infinity),
         allMetricsSection(result),
         downtimeByRootCauseSection(result, Infinity),

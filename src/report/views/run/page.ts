@@ -27,6 +27,7 @@ import { proseSummarySection } from "./sentences.ts";
 import { singlePointsOfFailureSection } from "./single-points.ts";
 import { runOverviewSection } from "./summary.ts";
 import { topologySection } from "./topology.tsx";
+import { totalsSection } from "./totals.ts";
 import { uncertaintySection } from "./uncertainty.ts";
 import { worstCaseSection } from "./worst.tsx";
 import { yearlyDowntimeSection } from "./years.ts";
@@ -46,6 +47,7 @@ export function runSections(
   const others = withFilteredWarnings(result, (warning) => !isSinglePointWarning(warning));
   const sections = [
     runOverviewSection(result, prefix),
+    hasRates && totalsSection(result, prefix),
     singlePointsOfFailureSection(run, prefix),
     topologySection(run, prefix),
     dependenciesSection(result, prefix),

@@ -1,4 +1,5 @@
 /** The first screen of a run with random failures. It leaves out the least important until it fits. */
+
 import { isMissedByGuess } from "../../../metrics/estimates/guessed-downtime.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
@@ -29,6 +30,7 @@ import {
   servicesInDisplayOrder,
   withConfidenceLevel,
   yearlyCostCell,
+  yearlyCostText,
 } from "../services.ts";
 import {
   AT_ASSUMED_RATES_SUFFIX,
@@ -42,6 +44,7 @@ import { availabilityOrFloorCell, downtimeOrFloorCell } from "./negligible.ts";
 import { assumedValuesSentence } from "./plausible-range.ts";
 import { type RootCauseColumns, rootCausesTable } from "./root-causes.ts";
 import { type ScreenWarning, screenWarningsOf, soleDecidedSlo } from "./screen-warnings.ts";
+import { causesOfFleetTable, totalSentence } from "./totals.ts";
 import { intervalCoverageNote, uncertainParameterLines } from "./uncertainty.ts";
 
 /** The lines of the screen. One more follows it, with the path of the report. */
@@ -119,9 +122,10 @@ function screenWith(
     ({ hasDowntime, hasOthers }) => isPriced || hasDowntime || !hasOthers,
   );
   const blocks = [
-    text(verdictSentence(result)),
+    text(verdictSentence(result), totalSentence(result)),
     unwrapped(SERVICE_COLUMNS, (columns) => servicesTable(result, services, columns)),
-    unwrapped(causeColumns, (columns) => rootCausesTable(result, services, limits.causes, columns)),
+    causesOfFleetTable(result, limits.causes) ??
+      unwrapped(causeColumns, (columns) => rootCausesTable(result, services, limits.causes, columns)),
     text(
       omittedCausesLine([result], first?.name),
       inferredCallsWarningLine(result.run.diagnostics, first?.name),
@@ -139,8 +143,8 @@ function screenWith(
 
 /** States the verdict on all SLOs, and the yearly cost of outages. */
 export function verdictSentence(result: Result): string {
-  const cost = yearlyCostCell(result, result.cost.cost_downtime_period);
-  const costClause = cost && `outages cost ${cost.estimate} a year`;
+  const cost = yearlyCostText(result);
+  const costClause = cost && `outages cost ${cost} a year`;
   const { services } = result;
   if (services.length > 0 && services.every(({ thresholds }) => thresholds.length === 0))
     return costClause ? `No SLO is set, and ${costClause}.` : "No SLO is set, so there is no verdict.";

@@ -42,6 +42,7 @@ import {
   servicesInDisplayOrder,
   withConfidenceLevel,
   yearlyCostCell,
+  yearlyCostText,
 } from "../services.ts";
 import { timeCell } from "../study/service-columns.ts";
 import {
@@ -65,6 +66,7 @@ import { availabilityOrFloorCell, downtimeOrFloorCell } from "./negligible.ts";
 import { closeCallErrorBudgetText } from "./plausible-range.ts";
 import { recoveryTable } from "./recovery.ts";
 import { ROOT_CAUSES_ON_SCREEN, rootCausesTable, servicesAboveRootCauses } from "./root-causes.ts";
+import { causesOfFleetTable, totalSentence } from "./totals.ts";
 import { intervalCoverageNote, measurementAdviceLines } from "./uncertainty.ts";
 import { approximateYearsLine } from "./years.ts";
 
@@ -171,15 +173,17 @@ export function runOverviewSection(
     const title = "Impact of the scripted faults";
     return section({ ...heading, title }, scriptTables(result, services, IN_REPORT), notes);
   }
-  const cost = yearlyCostCell(result, result.cost.cost_downtime_period);
+  const cost = yearlyCostText(result);
   const leading = servicesAboveRootCauses(result);
   return section(
     { ...heading, title: sloHeadline(result.services) },
     verdictsTable("SLO verdict, availability and error budget of each service", result, leading),
-    rootCausesTable(result, leading, ROOT_CAUSES_ON_SCREEN),
+    causesOfFleetTable(result, ROOT_CAUSES_ON_SCREEN) ??
+      rootCausesTable(result, leading, ROOT_CAUSES_ON_SCREEN),
     verdictsTable("The same for the other services", result, services.slice(leading.length)),
     text(
-      cost && `Outages cost ${cost.estimate} a year in all.`,
+      cost && `Outages cost ${cost} a year in all.`,
+      totalSentence(result),
       omittedCausesLine([result], services[0]?.name),
       ...assumedRecoveryLines([result]),
       inferredCallsWarningLine(run.diagnostics, services[0]?.name),

@@ -2,8 +2,11 @@
  * How much each uncertain parameter adds to the uncertainty of a run's downtime, and which to measure first.
  */
 
-import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
-import { isParameterUncertaintyDominant } from "../../../metrics/estimates/verdict-reason.ts";
+import type { Result, ServiceResult, TotalResult } from "../../../metrics/estimates/result.ts";
+import {
+  isParameterUncertaintyDominant,
+  isWiderThanByChance,
+} from "../../../metrics/estimates/verdict-reason.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
 import { formatWholePercent } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
@@ -21,6 +24,7 @@ import { intervalUncertaintyKindsNote, servicesInDisplayOrder, withConfidenceLev
 import { assumedValueText } from "./assumed-value-text.ts";
 import { shortParameterName } from "./parameter-name.ts";
 import { plausibleRangeLine, plausibleRangeSection } from "./plausible-range.ts";
+import { leadingTotalOf, totalText } from "./totals.ts";
 
 /**
  * Returns lines that name the uncertain parameters and assumed values on which the results depend, and advise
@@ -47,19 +51,35 @@ export function intervalCoverageNote(
 }
 
 /** Advises measuring each uncertain parameter that is the main source of a service's uncertainty. */
-export function uncertainParameterLines({ run }: Result, services: readonly ServiceResult[]): string[] {
+export function uncertainParameterLines(result: Result, services: readonly ServiceResult[]): string[] {
+  const { run, sets } = result;
+  const total = leadingTotalOf(result);
+  const members = sets.find(({ name }) => name === total?.name)?.services ?? [];
+  const ofTotal = total && isDoubtOfTotalDominant(total) ? total.each.total_doubt_share[0].of : undefined;
   const byParameter = groupByKey(
-    services.filter((service) => isParameterUncertaintyDominant(service) && hasLeadingParameter(service)),
+    services.filter(
+      (service) =>
+        !members.includes(service) && isParameterUncertaintyDominant(service) && hasLeadingParameter(service),
+    ),
     ({ each }) => each.doubt_share[0].of,
-  );
-  return byParameter.map(([path, [{ name, each, thresholds }]]) => {
-    const median = run.unknowns?.find((unknown) => unknown.name === path)?.middle;
+  ).filter(([path]) => path !== ofTotal);
+  const adviceOn = (path: string, outcome: string): string =>
+    `Measuring ${assumedValueText(path)} would narrow the CI most. If that parameter is ${run.unknowns?.find(({ name }) => name === path)?.middle}, ${outcome} per year.`;
+  const lines = byParameter.map(([path, [{ name, each, thresholds }]]) => {
     const keepsDigits = hasExplicitPrecision(run) || hasSloBelowDowntimeFloor({ thresholds });
     const downtime = joinEstimateAndInterval(
       yearlyDowntimeCell(each.downtime_per_year_given[0].value, keepsDigits),
     );
-    return `Measuring ${assumedValueText(path)} would narrow the CI most. If that parameter is ${median}, ${name} has ${downtime} of downtime per year.`;
+    return adviceOn(path, `${name} has ${downtime} of downtime`);
   });
+  if (total === undefined || ofTotal === undefined) return lines;
+  const given = totalText(result, total, total.each.total_downtime_per_year_given[0].value);
+  return [adviceOn(ofTotal, `the total of ${total.name} is ${given}`), ...lines];
+}
+
+function isDoubtOfTotalDominant({ metrics, each }: TotalResult): boolean {
+  const { total_downtime_per_year: all, total_downtime_per_year_luck: sampling } = metrics;
+  return isWiderThanByChance(all, sampling) && each.total_doubt_share[0]?.value.estimate > 0;
 }
 
 function hasLeadingParameter({ each }: ServiceResult): boolean {

@@ -6,11 +6,11 @@ import type { SweepReportData } from "../../read/sweep.ts";
 import { briefYearlyDowntime } from "../floor.ts";
 import { isDrill } from "../period.ts";
 import { decidingServiceIndex, needsDigitsBelowDowntimeFloor } from "./ranking.ts";
-import { mostInfluentialParameterSentence, rankSweepParameters } from "./sensitivity.ts";
+import { leadingSubjectOf, mostInfluentialParameterSentence, rankSweepParameters } from "./sensitivity.ts";
 
 /** Returns the opening of a sweep whose method measures sensitivity, and nothing for other sweeps. */
 export function parameterFindingSentences(data: SweepReportData): string[] {
-  const ranking = rankSweepParameters(data, data.run.services[decidingServiceIndex(data)]);
+  const ranking = rankSweepParameters(data, leadingSubjectOf(data, decidingServiceIndex(data)));
   return ranking === undefined || ranking.measure === "main_effect"
     ? []
     : [mostInfluentialParameterSentence(ranking)];

@@ -44,7 +44,12 @@ import { overloadedDesignsSection } from "./overloaded.ts";
 import { decidingServiceIndex, equalServiceGroups, outageToExplain, rankOf } from "./ranking.ts";
 import { choiceCaveats, sweepOmittedCausesLine } from "./remarks.ts";
 import { designCommands, sweepReproductionBlocks } from "./reproduce.ts";
-import { rankSweepParameters, sensitivityFigure, sensitivitySections } from "./sensitivity.ts";
+import {
+  leadingSubjectOf,
+  rankSweepParameters,
+  sensitivityFigure,
+  sensitivitySections,
+} from "./sensitivity.ts";
 import { importanceInDesigns } from "./service-order.ts";
 import { tradeFigure } from "./trade-chart.ts";
 import { tradeOffBlocks } from "./trade-offs.ts";
@@ -184,7 +189,11 @@ function serviceChart(
   [service, ...equal]: readonly number[],
 ): Blocks {
   if (data.designs.length === 0) return [];
-  const ranking = rankSweepParameters(data, data.run.services[service]);
+  const isLeading = service === decidingServiceIndex(data);
+  const ranking = rankSweepParameters(
+    data,
+    isLeading ? leadingSubjectOf(data, service) : data.run.services[service],
+  );
   const names = formatAbridgedNameList(
     equal.map((i) => data.run.services[i]),
     CHARTS_MAX,

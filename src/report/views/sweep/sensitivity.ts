@@ -1,6 +1,8 @@
 /** Tables and charts of the sensitivity of downtime to the parameters of a sweep. */
+
 import type { SensitivityMeasure, SensitivityRow } from "../../../analysis/sweep/conclusions/sensitivity.ts";
 import { SHARE_MEASURES } from "../../../analysis/sweep/conclusions/sensitivity.ts";
+import { PRICED_SERVICES } from "../../../metrics/accumulators/total-accumulator.ts";
 import { SENSITIVITY_TABLE } from "../../../tables/tables.ts";
 import {
   type FormattedEstimate,
@@ -141,24 +143,48 @@ export function mostInfluentialParameterSentence({
   return isClose ? `${sentence} The CIs do not rule out that ${second.label} has a larger effect.` : sentence;
 }
 
+/** Returns the names of the totals that have sensitivities. */
+function totalsOf({ sensitivities, run }: SweepReportData): string[] {
+  return [...new Set(sensitivities.map(({ service }) => service)).difference(new Set(run.services))];
+}
+
+/**
+ * Returns what the sensitivities of a sweep lead with: a total that includes `service`, or else that service.
+ */
+export function leadingSubjectOf(data: SweepReportData, service: number): string {
+  const name = data.run.services[service];
+  const isPriced = data.designs.some(({ services }) => services[service].outageCost);
+  const isInSet = (total: string): boolean =>
+    name.startsWith(`${total}-`) && (data.run.service_sets?.some((set) => set.includes(name)) ?? false);
+  const totals = totalsOf(data);
+  return totals.find((total) => isPriced && total === PRICED_SERVICES) ?? totals.find(isInSet) ?? name;
+}
+
+/** A set has one section, that of its total. */
 export function sensitivitySections(data: SweepReportData, limits: SweepViewLimits): Blocks {
-  const sections = data.run.services
-    .slice(0, limits.services)
-    .flatMap((_, service) => parameterEffectsSection(data, service, limits.rows, service === 0) ?? []);
+  const totals = totalsOf(data);
+  const members = new Set(totals.length > 0 ? data.run.service_sets?.flat() : []);
+  const subjects = [
+    ...totals,
+    ...data.run.services.slice(0, limits.services).filter((name) => !members.has(name)),
+  ];
+  const sections = subjects.flatMap(
+    (subject, i) => parameterEffectsSection(data, subject, limits.rows, i === 0) ?? [],
+  );
   return [
     sections,
     sections.length > 0 && text(moreServicesLine(data, limits.services, SENSITIVITY_TABLE.file)),
   ];
 }
 
-/** Tabulates the largest `limit` effects on the service with the index `service`. */
+/** Tabulates the largest `limit` effects on a service or a total. */
 export function parameterEffectsSection(
   data: SweepReportData,
-  service: number,
+  subject: string,
   limit: number,
   explains = true,
 ): Section | undefined {
-  const ranking = rankSweepParameters(data, data.run.services[service]);
+  const ranking = rankSweepParameters(data, subject);
   if (ranking === undefined) return undefined;
   const rest = ranking.effects.length - limit;
   return section(
@@ -179,7 +205,7 @@ export function sensitivityFigure(data: SweepReportData, ranking: ParameterRanki
   const title = `Sensitivity of ${service}: ${withConfidenceLevel(term, data.run)}${part}`;
   const isShare = SHARE_MEASURES.includes(measure);
   const chart = {
-    id: `sensitivity-${data.run.services.indexOf(service)}`,
+    id: `sensitivity-${[...data.run.services, ...totalsOf(data)].indexOf(service)}`,
     title,
     description: `The ${term} for each parameter. ${shown.map((effect) => `${effect.label}: ${joinEstimateAndInterval(formatted(effect))}.`).join(" ")}`,
     axis: isShare ? "share of the variance in downtime" : `change in downtime ${ranking.per}`,

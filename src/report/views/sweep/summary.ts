@@ -35,7 +35,7 @@ import {
   otherServiceLines,
   sweepOmittedCausesLine,
 } from "./remarks.ts";
-import { parameterEffectsSection, sensitivitySections } from "./sensitivity.ts";
+import { leadingSubjectOf, parameterEffectsSection, sensitivitySections } from "./sensitivity.ts";
 import { tradeOffBlocks } from "./trade-offs.ts";
 import { sortSweepWarnings, sweepWarningLine, sweepWarningLinesForOneScreen } from "./warnings.ts";
 
@@ -79,7 +79,9 @@ function oneScreen(data: SweepReportData, answer: SweepAnswer): Blocks {
     : [];
   return [
     // Grid and table sweeps omit this section, which --full shows.
-    kind !== "grid" && kind !== "table" && parameterEffectsSection(data, service, ROWS_ON_SCREEN),
+    kind !== "grid" &&
+      kind !== "table" &&
+      parameterEffectsSection(data, leadingSubjectOf(data, service), ROWS_ON_SCREEN),
     choicesByConditionBlocks(data, ROWS_ON_SCREEN),
     listsDesigns(data) && briefDesignTable(data, answer, service, ROWS_ON_SCREEN),
     tradeOffBlocks(data, 1, TRADED_ON_SCREEN),

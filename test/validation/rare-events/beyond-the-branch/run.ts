@@ -24,6 +24,7 @@ export async function runModel(text: string, options = {}, change = (model) => m
   return {
     run: result.run,
     services: result.services,
+    totals: result.totals,
     quorums: result.quorums,
     platform: result.platform,
     metric: (name: string) => rows.find(({ metric }) => metric.split("/")[0] === name)!,
