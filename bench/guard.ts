@@ -7,11 +7,13 @@
  *
  * Run: npm run bench -- --quick
  */
+
 import { BranchingSimulation } from "../src/engine/rare-events/branching/branching-simulation.ts";
 import { ESTATE_LAYOUTS, type EstateLayout, roomLoss } from "./answers/full-estate.ts";
 import { assumptionOverhead } from "./assumptions.ts";
 import { siteLossAttributionRatio } from "./attribution.ts";
 import { fitting, sorting } from "./fitting.ts";
+import { fleetRatios } from "./fleet.ts";
 import { learn } from "./learn.ts";
 import { MACHINE_REPAIR, specializedLoop } from "./machine-repair.ts";
 import { serviceCountRatios } from "./many-services.ts";
@@ -133,5 +135,9 @@ const { contingencyTime, runMemory, resumeTime } = serviceCountRatios();
 check("contingency, 1000 vs. 10 services", contingencyTime, 3);
 check("peak memory of a run, 1000 vs. 10 services", runMemory, 1.5);
 check("resume vs. its finished run", resumeTime, 0.15);
+
+const fleet = fleetRatios();
+check("a year of a fleet, 400 vs. 40 sites", fleet.time, 13);
+check("memory of a fleet, 400 vs. 40 sites", fleet.memory, 13);
 
 printTable("Regression thresholds", [["benchmark", "ratio", "target", ""], ...rows]);

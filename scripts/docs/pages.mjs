@@ -41,6 +41,7 @@ const STAGES = [
     ["analyze", "docs/guides/analyze.md", "test/slow/notebooks/notebooks.test.ts"],
     ["calibrate", "docs/guides/calibrate.md", "test/slow/backtest.test.ts"],
     ["disaster-recovery", "docs/guides/disaster-recovery.md", "test/slow/disaster-recovery-guide.test.ts"],
+    ["fleets", "docs/guides/fleets.md", "test/slow/fleets-guide.test.ts"],
     ["import", "docs/guides/import.md", "test/slow/importing.test.ts"],
     ["layouts", "docs/guides/layouts.md", "test/slow/layouts-guide.test.ts"],
     ["rebalancing", "docs/guides/rebalancing.md", "test/slow/rebalancing-guide.test.ts"],

@@ -58,7 +58,7 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
   const { isEngineParameterPath, valuesWithUnsettableFlags } = await import(
     "../scenario/load/fixed-values.ts"
   );
-  const values = valuesWithUnsettableFlags(resolved).map((row) => {
+  const rows = valuesWithUnsettableFlags(resolved).map((row) => {
     const standsFor = names.get(row.path);
     if (standsFor === undefined || standsFor === row.value) return row;
     if (!isEngineParameterPath(row.path)) return { ...row, standsFor };
@@ -68,6 +68,7 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
       source: `the most that this site allows; the default is ${row.value}`,
     };
   });
+  const values = resolved.copies?.collapsedRows(rows, resolved.overridable.written) ?? rows;
   const { diagnosticsField } = await import("../warnings/warning.ts");
   const { caveatLines } = await import("../report/views/caveats.ts");
   const document = await import("../report/document/document.ts");

@@ -42,7 +42,7 @@ export function startAllComponents(
  */
 export function scheduleInitialEvents(mechanisms: Mechanisms): void {
   mechanisms.backedDomains.start();
-  mechanisms.partitions?.resolve();
+  mechanisms.partitions?.start();
   mechanisms.kubernetes?.blocked.shares.start();
   mechanisms.data?.start();
   mechanisms.failures.start();

@@ -24,7 +24,7 @@ export interface PlannedChange {
    * seconds.
    */
   readonly pause: number;
-  /** The maximum number of components in one stage of a rollout that are out of service at the same time. */
+  /** The maximum number of components in one lane of a stage that are out of service at the same time. */
   readonly atOnce: number;
   /**
    * The time for which each component being worked on is out of service, in seconds. By default, hosts take
@@ -36,8 +36,8 @@ export interface PlannedChange {
 }
 
 /**
- * One stage of a rollout: components of one kind, in the order in which they are worked on. The hosts or
- * instances of a stage all belong to one cluster.
+ * One stage of a rollout: components of one kind, in the order in which they are worked on. The instances
+ * of a stage all belong to one cluster. Its hosts can belong to several, which are worked on side by side.
  */
 export interface RolloutStage {
   readonly kind: FailureOwnerKind;

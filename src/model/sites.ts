@@ -10,12 +10,17 @@ import type { ComponentRef } from "./services.ts";
 /** The kind of domain that joins two sites. */
 export const SITE_LINK_DOMAIN_KIND = "site-link";
 
-/** The maximum number of sites that links can join, so that a set of sites fits in a bit mask. */
+/** The maximum number of sites in one link group, so that a set of them fits in a bit mask. */
 export const LINKED_SITES_MAX = 30;
 
 /** Returns the domain indexes of the sites at the ends of site links, in ascending order. */
 export function linkedSites(domains: readonly Domain[]): number[] {
   return [...new Set(domains.flatMap(({ between = [] }) => between))].sort((a, b) => a - b);
+}
+
+/** Returns a key for two sites that does not depend on their order. */
+export function sitePairKey(a: number, b: number): string {
+  return a < b ? `${a} ${b}` : `${b} ${a}`;
 }
 
 /** Returns whether the model has links between sites, or a datastore with `arbitration`. */

@@ -93,7 +93,8 @@ function maintenanceResetsWear(
   if (isExponential(lifetime) || isNever(lifetime)) return undefined;
   const change = changes.find(({ stages }) =>
     stages.some(
-      ({ kind, subjects }) => kind === "host" && clusters[hosts[subjects[0]].cluster].name === path[1],
+      ({ kind, subjects }) =>
+        kind === "host" && subjects.some((host) => clusters[hosts[host].cluster].name === path[1]),
     ),
   );
   if (change === undefined || mean(lifetime) < 6 * change.every) return undefined;

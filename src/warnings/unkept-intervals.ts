@@ -1,8 +1,10 @@
 /** Finds the recurring changes whose work cannot fit into their interval. */
+
 import { inverseTransformValue } from "../kernel/distributions.ts";
 import type { PlannedChange, RolloutStage } from "../model/changes.ts";
 import { nextTimeWithinHours } from "../model/hours.ts";
 import type { Model } from "../model/model.ts";
+import { lanesOf } from "../model/structure/lanes.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /** Every update counts as short as this quantile, so that the result is a lower bound in practice. */
@@ -28,14 +30,20 @@ export function unkeptIntervalFindings(model: Model): ScenarioFinding[] {
 /** Returns the mean time between rollouts that follow each other at once, with no drain, boot or failure. */
 function shortestIntervalOf(model: Model, change: PlannedChange): number {
   const { hours, stages, atOnce, pause } = change;
+  const lanesOfStages = stages.map((stage) => lanesOf(model, stage));
+  const endOf = (lane: RolloutStage, start: number): number => {
+    const work = workOf(model, change, lane);
+    let end = start;
+    for (let done = 0; done < lane.subjects.length && work > 0; done += atOnce)
+      end = nextTimeWithinHours(hours, end) + work;
+    return end;
+  };
   let time = 0;
   let firstEnd = 0;
   for (let rollout = 0; rollout <= ROLLOUTS; rollout++) {
-    for (const [i, stage] of stages.entries()) {
-      const work = workOf(model, change, stage);
-      if (i > 0) time += pause;
-      for (let done = 0; done < stage.subjects.length && work > 0; done += atOnce)
-        time = nextTimeWithinHours(hours, time) + work;
+    for (const [i, lanes] of lanesOfStages.entries()) {
+      const start = i > 0 ? time + pause : time;
+      time = Math.max(...lanes.map((lane) => endOf(lane, start)));
     }
     if (rollout === 0) firstEnd = time;
   }

@@ -1,6 +1,8 @@
 /** Defines a design, which is the user's scenario with some proposed changes applied. */
+
 import type { Model } from "../../model/model.ts";
 import { compile, type ResolvedScenario, ScenarioError } from "../../scenario/index.ts";
+import { refuseClusterCopies } from "../../scenario/load/cluster-copies.ts";
 import { readWithPatch } from "../../scenario/load/load.ts";
 import { applyOverrides } from "../../scenario/load/overrides.ts";
 import type { RawMap } from "../../scenario/paths.ts";
@@ -29,6 +31,7 @@ export class PatchedDesign {
     realNames: RealObjectsByCluster | undefined,
     baseline?: PatchedDesign,
   ) {
+    refuseClusterCopies(resolved.overridable.written, resolved.source, "advise");
     this.baseline = baseline ?? this;
     this.#known = baseline ? baseline.#known : new Map();
     this.realNames = realNames;

@@ -48,7 +48,10 @@ const DATA_KEYS: Readonly<Record<string, string>> = {
  * Returns the settings of a scenario that the page of `quorate play` lets the user edit, with their current
  * values.
  */
-export function editableSettingsOf({ values, raw }: ResolvedScenario): EditableSetting[] {
+export function editableSettingsOf(resolved: ResolvedScenario): EditableSetting[] {
+  const { copies, overridable } = resolved;
+  const values = copies?.collapsedRows(resolved.values, overridable.written) ?? resolved.values;
+  const { raw } = copies ? overridable : resolved;
   const inForce = new Map(values.map(({ path, value }) => [path, value]));
   const keysAt = keysIn(raw);
   const rates = values.flatMap(({ path, value }): EditableSetting[] => {

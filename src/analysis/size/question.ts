@@ -9,6 +9,7 @@ import type { RunScenario } from "../../runner/stored/described-scenario.ts";
 import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import { compile } from "../../scenario/compile/compile.ts";
 import { readScenarioText } from "../../scenario/input-files.ts";
+import { refuseClusterCopies } from "../../scenario/load/cluster-copies.ts";
 import {
   baselineAndVariantsOf,
   parseYamlMap,
@@ -65,6 +66,7 @@ export function prepareSizing(
 ): PreparedSizing {
   const refusal = (key: string, message: string): Error =>
     errorFromDiagnostics(resolved.source, [{ path: [key], message, atKey: true }]);
+  refuseClusterCopies(resolved.overridable.written, resolved.source, "size");
   if (isScriptOnly(model))
     throw refusal("script", "a script gives no downtime per year; allow random failures");
   const clusters = clustersToSize({ resolved, model, counts: {} });

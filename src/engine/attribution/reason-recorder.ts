@@ -214,9 +214,9 @@ export class DownReasonRecorder extends Listener {
     this.reasons.changes.addAll();
   }
 
-  override sidesChosen(): void {
+  override sideChosen(cluster: number): void {
     const { partitionedBy, changes } = this.reasons;
-    for (let host = 0; host < partitionedBy.length; host++)
+    for (const host of this.state.model.clusters[cluster].hosts)
       if (partitionedBy[host] !== NOT_BLOCKED) changes.add(host);
   }
 

@@ -4,7 +4,7 @@ import type { DatastoreArbitration } from "../../model/arbitration.ts";
 import type { Datastore } from "../../model/datastores.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
-import { enclosingSite, linkedSites, siteOfDomain } from "../../model/sites.ts";
+import { SiteIndex } from "../../model/structure/site-index.ts";
 import { majoritySize } from "../../model/structure/terms.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
@@ -29,7 +29,7 @@ export class VoteBlockers {
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly stack: BlockerStack;
-  private readonly sites: readonly number[];
+  private readonly sites: SiteIndex;
   private readonly votesOf: readonly (Votes | undefined)[];
   /** For each cluster, one of its hosts in each linked site. */
   private readonly delegatesOf: readonly (readonly number[])[];
@@ -40,10 +40,13 @@ export class VoteBlockers {
     this.state = state;
     this.reasons = reasons;
     this.stack = stack;
-    this.sites = linkedSites(model.domains);
+    this.sites = new SiteIndex(model);
     this.votesOf = model.stores.map((store) => votesOf(store, parts));
     this.delegatesOf = model.clusters.map(({ hosts }) =>
-      this.sites.flatMap((site) => hosts.find((host) => this.siteOf(host) === site) ?? []),
+      [...Map.groupBy(hosts, (host) => this.siteOf(host))]
+        .filter(([site]) => site !== NONE)
+        .sort(([a], [b]) => a - b)
+        .map(([, [first]]) => first),
     );
   }
 
@@ -165,11 +168,8 @@ export class VoteBlockers {
 
   private addCutLinks(a: number, b: number): void {
     if (a === b || a === NONE || b === NONE) return;
-    this.addIfAllDown(
-      this.model.domains.flatMap(({ between }, link) =>
-        between?.includes(a) && between.includes(b) ? [this.parts.firstDomain + link] : [],
-      ),
-    );
+    const { links = [] } = this.sites.pairs[this.sites.pairOf(a, b)] ?? {};
+    this.addIfAllDown(links.map((link) => this.parts.firstDomain + link));
   }
 
   /** Returns the sites with hosts of `cluster` on the side on which it continues. */
@@ -181,12 +181,10 @@ export class VoteBlockers {
 
   /** Returns the domain index of the linked site in which `part` is now, or -1. */
   private siteOf(part: number): number {
-    const { domains, hosts } = this.model;
     const { firstDomain, firstInstance } = this.parts;
-    if (this.sites.length === 0) return NONE;
-    if (part >= firstDomain) return siteOfDomain(domains, part - firstDomain, this.sites);
+    if (part >= firstDomain) return this.sites.ofDomain[part - firstDomain];
     const host = part < firstInstance ? part : this.state.hostOf[part - firstInstance];
-    return host === NONE ? NONE : enclosingSite(domains, hosts[host].requirements, this.sites);
+    return host === NONE ? NONE : this.sites.ofHost[host];
   }
 }
 

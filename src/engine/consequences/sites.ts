@@ -17,70 +17,60 @@ export function siteEventHandlers(
 ): EventHandlers[] {
   return [
     ...(partitions ? [partitionConsequences(context, partitions)] : []),
-    ...(data ? [dataConsequences(context, data, partitions)] : []),
+    ...(data ? [dataConsequences(context, data)] : []),
   ];
 }
 
 function partitionConsequences(
-  { model, parts }: MechanismContext,
+  { model, parts, state }: MechanismContext,
   partitions: PartitionResolver,
 ): EventHandlers {
-  const wake = (): void => partitions.wake();
   const voters = new Set(model.stores.flatMap(namedVotersOf).map((voter) => parts.of(voter)));
-  const wakeIfPartitioned = (): void => {
-    if (partitions.map.isPartitioned) partitions.wake();
-  };
+  const hostChanged = (host: number): void => partitions.clusterChanged(model.hosts[host].cluster);
+  const instanceChanged = (instance: number): void => partitions.instanceChanged(state.clusterOf(instance));
   const abandon = (host: number): void => {
     partitions.ghosts.hostAbandoned(host);
-    wake();
+    hostChanged(host);
   };
   return {
     partChanged(part) {
-      const isDomain = part >= parts.firstDomain && part < parts.firstQuorum;
-      if (isDomain) partitions.map.domainChanged(part - parts.firstDomain);
-      if (isDomain || part < parts.firstInstance || voters.has(part)) wake();
-      else if (part < parts.firstDomain) wakeIfPartitioned();
+      if (part >= parts.firstQuorum) return;
+      if (part >= parts.firstDomain) partitions.domainChanged(part - parts.firstDomain);
+      else if (part < parts.firstInstance) hostChanged(part);
+      else if (voters.has(part)) partitions.clusterChanged(state.clusterOf(part - parts.firstInstance));
+      else instanceChanged(part - parts.firstInstance);
     },
-    impairmentsChanged: wake,
-    effectBegan: wake,
-    effectEnded: wake,
-    hostLost: wake,
-    hostReturned: wake,
+    impairmentsChanged: () => partitions.impairmentsChanged(),
+    effectBegan: hostChanged,
+    effectEnded: hostChanged,
+    hostLost: hostChanged,
+    hostReturned: hostChanged,
     hostEvicted: abandon,
     verdictWithheld: abandon,
     hostLeftToResponders: abandon,
     hostReconnected: (host) => partitions.ghosts.hostReconnected(host),
-    disksLost: wake,
-    redundancyRestored: wake,
-    instanceRunning: wakeIfPartitioned,
-    instanceMoved: wakeIfPartitioned,
-    volumeChanged: wakeIfPartitioned,
+    disksLost: hostChanged,
+    redundancyRestored: (cluster) => partitions.clusterChanged(cluster),
+    instanceRunning: instanceChanged,
+    instanceMoved: instanceChanged,
+    volumeChanged: instanceChanged,
     arrayDestroyed: (array) => partitions.mirrors.arrayDestroyed(array),
   };
 }
 
-function dataConsequences(
-  { model, parts }: MechanismContext,
-  data: PrimaryRoleDispatcher,
-  partitions?: PartitionResolver,
-): EventHandlers {
+function dataConsequences({ model, parts }: MechanismContext, data: PrimaryRoleDispatcher): EventHandlers {
   const { sharedDisks } = data;
   const replicasChanged = (): void => data.volumes.replicasChanged();
   const plannedWork = new Set(model.changes.flatMap(({ stages }) => stages.flatMap(({ work = [] }) => work)));
   return {
     partChanged: (part, up) => data.partChanged(part, up),
-    sidesChosen: () => data.wakeAll(),
+    reachChanged: (role) => data.wake(role),
     effectBegan: replicasChanged,
     effectEnded: replicasChanged,
     hostLost: replicasChanged,
     hostReturned: replicasChanged,
     redundancyRestored: replicasChanged,
     instanceStarting: (instance) => data.instanceStarting(instance),
-
-    instanceMoved() {
-      if (partitions?.map.isPartitioned) data.wakeAll();
-    },
-
     instanceStopping: (instance) => data.partStopping(parts.firstInstance + instance),
 
     hostTakenOut(host) {

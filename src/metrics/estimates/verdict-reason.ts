@@ -113,8 +113,8 @@ const WIDTH_RATIO_BY_CHANCE = 4;
  */
 export function isParameterUncertaintyDominant({ metrics, each }: ServiceEstimates): boolean {
   return (
-    each.doubt_share.length > 0 &&
-    isWiderThanByChance(metrics.downtime_per_year, metrics.downtime_per_year_luck)
+    isWiderThanByChance(metrics.downtime_per_year, metrics.downtime_per_year_luck) &&
+    each.doubt_share.length > 0
   );
 }
 

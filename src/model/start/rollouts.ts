@@ -1,9 +1,11 @@
 /** Describes the rollouts of a change as far as the start of a replication depends on them. */
+
 import { mean } from "../../kernel/distributions.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import type { PlannedChange, RolloutStage } from "../changes.ts";
 import { shareOfWeek, WEEK } from "../hours.ts";
 import type { Model } from "../model.ts";
+import { lanesOf } from "../structure/lanes.ts";
 
 /** The assumed time to drain a host, in seconds. */
 const DRAIN_SECONDS = 900;
@@ -25,14 +27,23 @@ export function timeIntoRollout(
   model: Model,
   change: PlannedChange,
   stage = change.stages.length - 1,
-  position = change.stages[stage].subjects.length - 1,
+  position?: number,
 ): number {
   const { stages, atOnce, pause, hours, every } = change;
   const workOn = (each: RolloutStage, count: number): number =>
     Math.ceil(count / atOnce) * workPerComponent(model, change, each);
-  const work =
-    sumBy(stages.slice(0, stage), (each) => workOn(each, each.subjects.length)) +
-    workOn(stages[stage], position + 1);
+  const wholeWorkOn = (each: RolloutStage): number =>
+    Math.max(...lanesOf(model, each).map((lane) => workOn(lane, lane.subjects.length)));
+  const workUpTo = (subject: number): number => {
+    const { kind, subjects } = stages[stage];
+    const isAlongside = (other: number): boolean =>
+      kind !== "host" || model.hosts[other].cluster === model.hosts[subject].cluster;
+    const lane = subjects.filter(isAlongside);
+    return workOn({ kind, subjects: lane }, lane.indexOf(subject) + 1);
+  };
+  const inStage =
+    position === undefined ? wholeWorkOn(stages[stage]) : workUpTo(stages[stage].subjects[position]);
+  const work = sumBy(stages.slice(0, stage), wholeWorkOn) + inStage;
   const withWindows = hours === undefined ? work : WEEK + work / shareOfWeek(hours);
   return Math.min(withWindows, work + every) + stage * pause;
 }

@@ -22,6 +22,9 @@ export interface ReplicatedDataSets {
    */
   readonly store: readonly ReplicatedDatastore[];
   readonly storeIndex: Int32Array;
+  /** The first data set of each datastore and of each cluster, followed by the number of all data sets. */
+  readonly firstOfStore: Int32Array;
+  readonly firstOfCluster: Int32Array;
   /**
    * For each data set (data that fails and is rebuilt as a unit), 1 if it is striped across every host of its
    * datastore, and 0 if it is a single volume.
@@ -90,9 +93,18 @@ const known = new WeakMap<Model, ReplicatedDataSets>();
 
 /** Returns the data sets of all replicated datastores that hold a volume. They are cached for each model. */
 export function replicatedDataSetsOf(model: Model): ReplicatedDataSets {
-  const sets = known.get(model) ?? columnsOf(model.stores.flatMap((_, store) => dataSetsOn(model, store)));
-  known.set(model, sets);
-  return sets;
+  return known.getOrInsertComputed(model, () => {
+    const ofStores = model.stores.map((_, store) => dataSetsOn(model, store));
+    const sets = ofStores.flat();
+    const byCluster = Map.groupBy(sets, ({ store }) => store.cluster);
+    const firstOf = (groups: readonly (readonly DataSet[])[]): Int32Array =>
+      packLists(groups.map((group) => [...group.keys()])).start;
+    return {
+      ...columnsOf(sets),
+      firstOfStore: firstOf(ofStores),
+      firstOfCluster: firstOf(model.clusters.map((_, cluster) => byCluster.get(cluster) ?? [])),
+    };
+  });
 }
 
 function dataSetsOn(model: Model, storeIndex: number): DataSet[] {
@@ -152,7 +164,7 @@ function assuredToleranceOf(store: ReplicatedDatastore): number {
   return arbitration?.needsBothSides ? Math.min(tolerance, copiesPerPlace - 1) : tolerance;
 }
 
-function columnsOf(sets: readonly DataSet[]): ReplicatedDataSets {
+function columnsOf(sets: readonly DataSet[]): Omit<ReplicatedDataSets, "firstOfStore" | "firstOfCluster"> {
   const replicas = sets.flatMap(({ hosts }, set) => hosts.map((host, n) => ({ host, n, set })));
   const firstReplica = packLists(sets.map(({ hosts }) => hosts)).start;
   const isStriped = ({ store }: DataSet) => store.layout === "spread";

@@ -29,6 +29,8 @@ export interface Section {
   readonly summary?: string;
   /** Collapses the section in HTML: `screen` collapses it only on screen, and `always` also in print. */
   readonly fold?: "screen" | "always";
+  /** Whether the terminal omits the section, which it cannot collapse. */
+  readonly isPageOnly?: boolean;
 }
 
 /** Statements that each start on a new line. Lines with the tone `bad` or `warn` get a warning mark. */

@@ -39,6 +39,7 @@ function blockLines(blocks: Blocks, style: TerminalAppearance): string[] {
 function linesOf(block: Block, style: TerminalAppearance): string[] {
   switch (block.kind) {
     case "section": {
+      if (block.isPageOnly) return [];
       const content = blockLines(block.blocks, { ...style, width: style.width - INDENT.length });
       const summary =
         block.summary === undefined || block.fold ? [] : statementLines({ text: block.summary }, style);

@@ -25,6 +25,7 @@ import {
   type TableColumn,
   text,
 } from "../document/document.ts";
+import { firstOfLargeSets } from "./copies.ts";
 import { areDrills, isDrill } from "./period.ts";
 import { withConfidenceLevel } from "./services.ts";
 
@@ -160,7 +161,11 @@ export function quorumsOfRunsSection(runs: readonly Result[], prefix = ""): Sect
   const rows = runs
     .filter((result) => !isDrill(result))
     .flatMap(({ run, quorums = [] }) =>
-      quorums.map((quorum) => ({ ...quorum, design: runs.length > 1 ? run.scenario.name : undefined })),
+      firstOfLargeSets(quorums, ({ name }) => name).map((quorum) => ({
+        ...quorum,
+        name: quorum.label,
+        design: runs.length > 1 ? run.scenario.name : undefined,
+      })),
     );
   return runs[0] && quorumsSection(rows, runs[0].run, prefix);
 }

@@ -35,6 +35,7 @@ import {
   hasSloBelowDowntimeFloor,
   isBelowDowntimeFloor,
 } from "./floor.ts";
+import { isDrill } from "./period.ts";
 import { byImportance, importancesOf, isAlwaysShown, type ServiceImportance } from "./service-importance.ts";
 import { CHART_TONE_BY_VERDICT } from "./verdict.ts";
 
@@ -83,7 +84,14 @@ export function servicesInDisplayOrder(result: Result, most = Infinity): Service
         worstFirst(a, b),
     );
   };
-  const represented = new Set(sets.flatMap((set) => typicalFirst(set).slice(1)));
+  // A script treats the members differently on purpose, so only equal results share a row.
+  const equalInDrill = ({ services: members }: ServiceSetResult): ServiceResult[] =>
+    [...Map.groupBy(members, ({ metrics }) => metrics.availability.estimate).values()].flatMap((same) =>
+      same.slice(1),
+    );
+  const represented = new Set(
+    sets.flatMap((set) => (isDrill(result) ? equalInDrill(set) : typicalFirst(set).slice(1))),
+  );
   const roles = new Map(run.dependencies?.map(({ service, role }) => [service, role]));
   const shown = services.filter((service) => !represented.has(service));
   const hasNoSlo = ({ thresholds }: ServiceResult): boolean => overallVerdict(thresholds) === undefined;

@@ -15,11 +15,14 @@ import {
   text,
   warningToneLine,
 } from "../document/document.ts";
+import { withCopiesMerged } from "./copies.ts";
 import { isImportGapWarning, withCaveatsAndGaps } from "./import-gaps.ts";
 import { groupSimilarWarnings, mergedWarning } from "./merged-warnings.ts";
 
 /** The capacity of a cluster. `without` describes the effect of losing its largest host. */
 type ClusterCapacity = ClusterCapacityAndDemand & { readonly without?: HostLossImpact };
+
+type ShownCluster = ClusterCapacity & { readonly copies: number };
 
 export interface ValidScenarioSummary {
   readonly file: string;
@@ -44,7 +47,9 @@ export interface ValidScenarioSummary {
 export function validationOutput(valid: readonly ValidScenarioSummary[]): Document[] {
   const scenarios = valid.map(({ file, diagnostics }) => ({
     name: file,
-    diagnostics: diagnostics.filter((warning) => !isImportGapWarning(warning) && !isCaveat(warning)),
+    diagnostics: withCopiesMerged(
+      diagnostics.filter((warning) => !isImportGapWarning(warning) && !isCaveat(warning)),
+    ),
   }));
   const shared = groupSimilarWarnings(scenarios).filter((group) =>
     group.some(({ scenario }) => scenario !== group[0].scenario),
@@ -88,6 +93,7 @@ function validateView(
   overruled: readonly string[] = shortClusters(scenario),
 ): Document {
   const { file, variants, clusters, defaults, notes, diagnostics, nested_hosts: nested = 0 } = scenario;
+  const shown = withoutEqualCopies(clusters, overruled);
   const counts = [
     formatCountWithNoun(scenario.domains, "failure domain"),
     formatCountWithNoun(scenario.hosts - nested, "host"),
@@ -101,15 +107,26 @@ function validateView(
     blocks: [
       text(`It has ${counts.join(", ")}.`),
       section({ title: "Topology, with one initial placement" }, code(scenario.topology.join("\n"))),
-      capacityTable(clusters),
+      capacityTable(shown),
       text(
-        ...clusters.map((cluster) => hostLossSentence(cluster, overruled)),
+        ...shown.map((cluster) => hostLossSentence(cluster, overruled)),
         ...defaultRateLines(defaults),
         ...notes,
       ),
       text(...diagnostics.map(formatWarningLine).map(warningToneLine)),
     ],
   };
+}
+
+/** Keeps only the first of the copies of a cluster that have the same capacity, and counts them. */
+function withoutEqualCopies(
+  clusters: readonly ClusterCapacity[],
+  overruled: readonly string[],
+): ShownCluster[] {
+  const equal = Map.groupBy(clusters, ({ name, ...capacity }) =>
+    JSON.stringify([name.replace(/-\d+$/, "-#"), overruled.includes(name), capacity]),
+  );
+  return [...equal.values()].map(([first, ...others]) => ({ ...first, copies: others.length + 1 }));
 }
 
 /** Lists the default rates of the infrastructure, and names the software that has assumed rates. */
@@ -126,10 +143,13 @@ function defaultRateLines(defaults: readonly DefaultFailureRate[]): (string | fa
   ];
 }
 
-function capacityTable(clusters: readonly ClusterCapacity[]): TableBlock | undefined {
+function capacityTable(clusters: readonly ShownCluster[]): TableBlock | undefined {
   const [available, requested] = ["available to instances", "requested"];
   return table("Capacity", clusters, [
-    ["cluster (platform)", ({ name, platform }) => `${name} (${platform})`],
+    [
+      "cluster (platform)",
+      ({ name, platform, copies }) => `${name} (${platform})${copies > 1 ? `, like ${copies - 1} more` : ""}`,
+    ],
     [numericColumn("hosts", available), ({ hosts }) => formatCount(hosts)],
     [numericColumn("cores", available), ({ cores }) => rounded(cores)],
     [

@@ -174,14 +174,15 @@ export function missedOrUndecidedSloLines(
 /**
  * Summarizes all met SLOs in one line. The line names the service that uses the largest share of its error
  * budget. Because an SLO that is met on average can still be breached in single windows, it also names the
- * service with the most frequent breaches.
+ * service with the most frequent breaches. Both are among `named`, which has one member of each set.
  */
-export function metSloLine(services: readonly ServiceEstimates[]): TextLine | undefined {
+export function metSloLine(services: readonly ServiceEstimates[], named = services): TextLine | undefined {
   const met = services.flatMap((service) =>
     service.thresholds.filter(({ verdict }) => verdict === "met").map((slo) => ({ service, slo })),
   );
   if (met.length < 2) return met[0] && verdictLine(met[0].service, met[0].slo);
-  const [closest] = met
+  const candidates = met.filter(({ service }) => named.includes(service));
+  const [closest] = candidates
     .flatMap(({ service, slo }) => {
       const used = slo.measure === "downtime" ? usedCellOf(service, slo) : undefined;
       return used === undefined ? [] : { name: service.name, ...used };
@@ -189,7 +190,7 @@ export function metSloLine(services: readonly ServiceEstimates[]): TextLine | un
     .sort((a, b) => (b.bar ?? 0) - (a.bar ?? 0));
   const most = closest ? `; ${closest.name} uses the most of its error budget, ${closest.estimate}` : "";
   const breachOf = ({ estimates }: SloWithVerdict): number => estimates?.windowBreach?.estimate ?? 0;
-  const [worst] = met
+  const [worst] = candidates
     .filter(({ slo }) => slo.measure === "downtime" && breachOf(slo) > 0)
     .sort((a, b) => breachOf(b.slo) - breachOf(a.slo));
   const breaches = worst

@@ -17,6 +17,7 @@ import {
   text,
   warningToneLine,
 } from "../document/document.ts";
+import { withCopiesMerged } from "./copies.ts";
 import { importGapsSection, isImportGapWarning } from "./import-gaps.ts";
 import { groupSimilarWarnings, mergedWarning, type WarningOccurrence } from "./merged-warnings.ts";
 import { isPrecisionWarning, precisionShortfallLines } from "./shortfall.ts";
@@ -34,8 +35,8 @@ export function warningLines(
 ): TextLine[] {
   const scenarios = runs.map(({ run: { scenario, diagnostics } }) => ({
     ...scenario,
-    diagnostics: diagnostics.filter(
-      (warning) => !isPrecisionWarning(warning) && !isImportGapWarning(warning),
+    diagnostics: withCopiesMerged(
+      diagnostics.filter((warning) => !isPrecisionWarning(warning) && !isImportGapWarning(warning)),
     ),
   }));
   const groups = groupSimilarWarnings(scenarios).flatMap((similar) =>

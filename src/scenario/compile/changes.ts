@@ -1,19 +1,16 @@
 /**
- * Compiles planned changes into rollout stages (the batches of targets that are changed in turn), bad changes
- * and operator errors.
+ * Compiles planned changes, with their bad changes and operator errors.
  */
 
 import { mean } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { OperatorError, PlannedChange, RolloutDefect, RolloutStage } from "../../model/changes.ts";
-import type { FailureOwnerKind } from "../../model/failures.ts";
 import { crashFlagFor } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
 import type { ChangeSpec } from "../schema/changes.ts";
-import type { NameAtPath } from "../schema/reference.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { exposedProcessesOf, processesOfMode } from "./failures/hazards.ts";
-import { instanceGroupsOf } from "./groups.ts";
+import { stagesOf } from "./stages.ts";
 
 /** The maximum number of rollouts within the horizon. A higher number suggests a wrong unit. */
 const ROLLOUTS_MAX = 1e6;
@@ -92,49 +89,6 @@ function drains({ hosts, clusters }: Compilation, { kind, subjects }: RolloutSta
   );
 }
 
-/**
- * Returns the rollout stages of a change, which are the batches of targets that are changed in turn. A target
- * belongs only to the first stage that names it, so `[esx-01, prod]` means one host and then the other hosts.
- */
-function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): RolloutStage[] {
-  const taken = new Set<string>();
-  return to
-    .flatMap((name) => stagesForName(compilation, name, atOnce))
-    .flatMap(({ kind, subjects: targets }) => {
-      const subjects = targets.filter((subject) => !taken.has(`${kind} ${subject}`));
-      for (const subject of subjects) taken.add(`${kind} ${subject}`);
-      return subjects.length === 0 ? [] : [{ kind, subjects }];
-    });
-}
-
-/**
- * Splits one target of a rollout (a name under the scenario key `to`) into stages: groups of components that
- * are updated one group after another. A set of identical services is split into stages of `atOnce` services.
- * An instance group with one copy per service (key `per`) gets one stage per copy.
- */
-function stagesForName({ names, scenario }: Compilation, name: NameAtPath, atOnce: number): RolloutStage[] {
-  const perService = Object.keys(scenario.clusters).flatMap((cluster) =>
-    instanceGroupsOf(scenario, cluster)
-      .filter(({ key, spec }) => spec.per !== undefined && [key, `${cluster}/${key}`].includes(name.name))
-      .map(
-        (group): RolloutStage => ({
-          kind: "instance",
-          subjects: names.indicesOf(`${cluster}/${group.name}`, ["instance"]),
-        }),
-      ),
-  );
-  const isHost = names.has(name.name, ["host"]);
-  if (!isHost && perService.length > 0) return perService;
-  const kinds: FailureOwnerKind[] = isHost ? ["host"] : ["host", "instance", "domain", "service"];
-  const found = names.find(name, kinds, "cluster, host, instance, domain or service");
-  if (found === undefined) return [];
-  const size = found.kind === "service" ? atOnce : Math.max(1, found.indices.length);
-  return Array.from({ length: Math.ceil(found.indices.length / size) }, (_, i) => ({
-    kind: found.kind as FailureOwnerKind,
-    subjects: found.indices.slice(i * size, (i + 1) * size),
-  }));
-}
-
 function badChangesOf(
   compilation: Compilation,
   { name, stages }: PlannedChange,
@@ -157,7 +111,7 @@ function badChangesOf(
       const { repair: rollback = NEVER, crew = NONE } = compilation.processes[processes[0]] ?? {};
       return { ...defect, processes, ...delays, rollback, crew };
     }
-    const crew = compilation.crewOf("change", by);
+    const crew = compilation.crewOf(by);
     const processes = targets.map(({ owner, subject }) =>
       compilation.addProcess(["changes", name, "failures", failure], {
         name: `${compilation.nameOf(owner, subject)} ${fullName}`,

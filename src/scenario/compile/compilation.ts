@@ -2,6 +2,7 @@
  * The state that all steps of the scenario compiler share: the growing model, the name table and the
  * diagnostics.
  */
+
 import { fixed } from "../../kernel/distributions.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import type { CommonCause } from "../../model/common-causes.ts";
@@ -13,13 +14,14 @@ import type { Instance, InstanceGroup } from "../../model/instances.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import type { AffinityGroup, PlacementRule } from "../../model/rules.ts";
 import type { ServiceData } from "../../model/service-data.ts";
-import type { Service } from "../../model/services.ts";
+import type { ComponentRef, Service } from "../../model/services.ts";
 import { formatKeyPath, type KeyPath } from "../paths.ts";
 import { type Diagnostic, ERRORS_WITH_SUGGESTIONS_MAX } from "../schema/config-node.ts";
 import type { DomainSpec } from "../schema/domains.ts";
 import type { FailureModeSpec } from "../schema/failures.ts";
 import type { NameAtPath } from "../schema/reference.ts";
 import type { Scenario } from "../schema/scenario.ts";
+import { Copies } from "./copies.ts";
 import { withAncestorDomains } from "./domains/domain-graph.ts";
 import type { CompilerDoubt } from "./doubts.ts";
 import { backingGroupsByName } from "./groups.ts";
@@ -62,6 +64,7 @@ export class Compilation {
   readonly diagnostics: Diagnostic[] = [];
   readonly doubts: CompilerDoubt[] = [];
   readonly names = new ScenarioNameTable(this);
+  readonly copies: Copies;
   readonly nestGroups: ReturnType<typeof backingGroupsByName>;
   readonly domains: (Domain & { readonly requirements: DomainRequirement[] })[] = [];
   /** The scenario entry that each domain was created from, by domain index. */
@@ -108,13 +111,12 @@ export class Compilation {
   readonly #processNames = new Set<string>();
   readonly #commonCauseNames = new Set<string>();
   readonly #causes = new Map<string, number>();
-  readonly #people: readonly string[];
 
   constructor(scenario: Scenario, limits: ModelSizeLimiter) {
     this.limits = limits;
     this.scenario = scenario;
     this.nestGroups = backingGroupsByName(scenario);
-    this.#people = Object.keys(scenario.people ?? {});
+    this.copies = new Copies(this);
   }
 
   /**
@@ -263,20 +265,22 @@ export class Compilation {
 
   /** Returns whether the team with the index `crew` specifies a response time. */
   hasResponse(crew: number): boolean {
-    return this.scenario.people?.[this.#people[crew]]?.response !== undefined;
+    return this.scenario.people?.[this.copies.teams[crew]?.key]?.response !== undefined;
   }
 
   /**
-   * Returns the index of the team that repairs a failure, or -1 if no team is needed. `owner` is the kind of
-   * thing that fails, and `by` is the team that the scenario names. By default, the first team repairs
-   * everything except failure domains.
+   * Returns the index of the team that repairs the component `failed` or else a change, or -1 if no team is
+   * needed. `by` is the team that the scenario names. By default, the first team repairs everything except
+   * failure domains.
    */
-  crewOf(owner: FailureOwnerKind | "change", by: NameAtPath | undefined): number {
-    if (by === undefined) return owner !== "domain" && this.#people.length > 0 ? 0 : -1;
+  crewOf(by: NameAtPath | undefined, failed?: ComponentRef): number {
+    const { copies } = this;
+    if (by === undefined) return failed?.kind !== "domain" && copies.teams.length > 0 ? 0 : -1;
     if (by.name === "nobody") return -1;
-    const index = this.#people.indexOf(by.name);
-    if (index < 0) this.reportUnknown(by.path, "team", by.name, ["nobody", ...this.#people]);
-    return index;
+    const team = copies.resolve(copies.teams, by, failed ? copies.enclosing(failed) : new Set());
+    if (team === undefined)
+      this.reportUnknown(by.path, "team", by.name, ["nobody", ...Object.keys(this.scenario.people ?? {})]);
+    return team ?? -1;
   }
 }
 

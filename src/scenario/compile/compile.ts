@@ -21,6 +21,7 @@ import { compileChanges } from "./changes.ts";
 import { type Compilation, CompilationStopped, type FailureProcessGroup } from "./compilation.ts";
 import { compileCost } from "./cost.ts";
 import { addDomainServers } from "./domains/backed-domains.ts";
+import { checkLinkGroups } from "./domains/links.ts";
 import { addBackupPower } from "./domains/standbys.ts";
 import type { CompilerDoubt } from "./doubts.ts";
 import { addCommonCauses } from "./failures/common-causes.ts";
@@ -187,5 +188,6 @@ function assemble(compilation: Compilation, { name, scenario, records }: Resolve
   };
   const model = withStaticPods(assembled);
   checkLateJoiningHosts(compilation);
+  checkLinkGroups(compilation, model);
   return model;
 }

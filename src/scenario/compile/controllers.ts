@@ -35,8 +35,22 @@ export function selectControllerHosts(
   const named = controllerGroupNames(spec).flatMap((group) =>
     compilation.names.indicesOf(`${cluster}/${group}`, ["host"]),
   );
-  if (named.length > 0) return named;
-  return chooseDefaultControllerHosts(compilation, cluster, spec, hosts, Math.min(CONTROLLERS, hosts.length));
+  const witnesses = votingOnlyHosts(compilation.names, cluster, spec);
+  if (named.length > 0) return [...new Set([...named, ...witnesses])];
+  const others = hosts.filter((host) => !witnesses.includes(host));
+  const count = Math.min(CONTROLLERS - witnesses.length, others.length);
+  return [...chooseDefaultControllerHosts(compilation, cluster, spec, others, count), ...witnesses];
+}
+
+/** Returns whether the hosts of `group` only vote. Harvester calls such a node a witness. */
+export function isWitnessGroup({ hosts, on }: ClusterSpec, group: string): boolean {
+  return hosts[group].witness ?? (group === "witness" && on.name === "harvester");
+}
+
+export function votingOnlyHosts(names: ScenarioNameTable, cluster: string, spec: ClusterSpec): number[] {
+  return Object.keys(spec.hosts).flatMap((group) =>
+    isWitnessGroup(spec, group) ? names.indicesOf(`${cluster}/${group}`, ["host"]) : [],
+  );
 }
 
 /**

@@ -2,6 +2,7 @@
  * Counts the hosts, domains or other items that a scenario entry creates. The key `per` multiplies the count:
  * an entry with `count: 2` and `per: rack` creates two items for each rack.
  */
+import { entryOfCopy } from "../copy-names.ts";
 import type { DomainSpec } from "../schema/domains.ts";
 import type { HostGroupSpec } from "../schema/hosts.ts";
 import type { LocationSpec } from "../schema/places.ts";
@@ -87,9 +88,13 @@ export function hostsOfGroupOrCluster(scenario: Scenario, word: string): Declare
 }
 
 function hostGroupsNamed({ clusters }: Scenario, word: string) {
-  return Object.entries(clusters).flatMap(([cluster, { hosts }]) =>
+  return Object.entries(clusters).flatMap(([cluster, { hosts, per }]) =>
     Object.entries(hosts)
-      .filter(([group]) => ["host", cluster, group, `${cluster}/${group}`].includes(word))
+      .filter(([group]) =>
+        [cluster, per ? entryOfCopy(cluster) : cluster].some((owner) =>
+          ["host", owner, group, `${owner}/${group}`].includes(word),
+        ),
+      )
       .filter(([, hosts]) => hosts.instances === undefined)
       .map(([group, hosts]) => ({ cluster, group, hosts })),
   );

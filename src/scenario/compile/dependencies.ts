@@ -96,7 +96,7 @@ export function requirementsForNeeds(
         !(hasAmount && redundancyProblems(compilation, supplies).length > 0)
       );
     };
-    const lookup = { reference, suits: fits };
+    const lookup = { reference, suits: fits, isUnscoped: true } as const;
     const sets = names.map((name) => known.find({ name, path }, ["domain"], "domain", lookup)?.indices);
     if (sets.includes(undefined)) return [];
     const near = sets.flatMap((set = []) => {

@@ -2,8 +2,10 @@
  * Expands the instance groups of a cluster. For example, a group with `per: tenant` in the scenario is copied
  * once for each of the `tenant` services.
  */
+import { copyName } from "../copy-names.ts";
 import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { Scenario } from "../schema/scenario.ts";
+import { declaredItemCount } from "./counts.ts";
 
 /**
  * An instance group after expansion. A group with the scenario key `per`, such as `per: tenant`, expands to
@@ -29,12 +31,19 @@ export function ruleOwnerPath(cluster: string, { section, key }: RuleOwner): str
 }
 
 /**
- * Returns the names of the services that the entry `name` creates: `tenant`, or with a count `tenant-1`,
- * `tenant-2`, ...
+ * Returns the names of the services that the entry `name` creates: `tenant`, or with `count` or `per`,
+ * `tenant-1`, `tenant-2`, ...
  */
-export function expandedServiceNames({ services = {} }: Scenario, name: string): string[] {
-  const count = services[name]?.count;
-  return count === undefined ? [name] : Array.from({ length: count }, (_, i) => `${name}-${i + 1}`);
+export function expandedServiceNames(scenario: Scenario, name: string): string[] {
+  const { count, per } = scenario.services?.[name] ?? {};
+  if (count === undefined && per === undefined) return [name];
+  return Array.from({ length: serviceCountOf(scenario, name) }, (_, i) => copyName(name, i));
+}
+
+/** Returns the number of services that the entry `name` creates. */
+export function serviceCountOf(scenario: Scenario, name: string): number {
+  const { count, per } = scenario.services?.[name] ?? {};
+  return declaredItemCount(scenario, { count, per });
 }
 
 /**

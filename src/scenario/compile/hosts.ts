@@ -6,7 +6,7 @@ import type { KeyPath } from "../paths.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import type { HostGroupSpec } from "../schema/hosts.ts";
 import type { Compilation } from "./compilation.ts";
-import { selectControllerHosts } from "./controllers.ts";
+import { isWitnessGroup, selectControllerHosts } from "./controllers.ts";
 import { declaredItemCount, hostKey } from "./counts.ts";
 import {
   dedupeRequirements,
@@ -32,8 +32,9 @@ export function addHosts(
   const { hosts, names, clusters, perHostDomains } = compilation;
   const path = ["clusters", clusterName, "hosts"];
   const taken = new Set<string>();
-  const expanded = Object.entries(cluster.hosts).map(([group, spec]) => {
+  const expanded = Object.entries(cluster.hosts).map(([group, stated]) => {
     const at = [...path, group];
+    const spec = isWitnessGroup(cluster, group) ? { ...stated, reserved: undefined, disk: 0 } : stated;
     const backingInstances = spec.instances && backingInstancesOf(compilation, spec.instances);
     compilation.limits.take("hosts", backingInstances?.length ?? 0, at);
     const members = expandHostOrDomainGroup(
@@ -80,6 +81,8 @@ export function addHosts(
     return { name: `${clusterName}/${group}`, indices };
   });
   const clusterHosts = groups.flatMap(({ indices }) => indices);
+  if (groups.length > 0 && Object.keys(cluster.hosts).every((group) => isWitnessGroup(cluster, group)))
+    compilation.report(path, "all hosts are witnesses; add hosts that can run instances");
   if (groups.length === 0) compilation.report(path, "a cluster needs at least one host");
   if (clusterHosts.length > 0 && clusterHosts.every((host) => hosts[host].joins !== undefined))
     compilation.report(path, "all hosts join later; at least one must be present from the start");

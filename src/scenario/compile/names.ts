@@ -7,18 +7,14 @@ import type { ComponentRef } from "../../model/services.ts";
 import type { KeyPath } from "../paths.ts";
 import type { ComponentReference, NameAtPath } from "../schema/reference.ts";
 import { isPlainVmSelector, type ListedVm, vmSelector } from "../schema/vms.ts";
+import type { Copies } from "./copies.ts";
+import { type NameMatch, nearestMatches, withCopiesMerged } from "./copy-matches.ts";
 import type { ModelSizeLimiter } from "./limits.ts";
 import type { NameSuggestionCandidates } from "./name-suggestions.ts";
 
-export type ComponentKind = ComponentRef["kind"];
+export type { NameMatch };
 
-/** The components, all of one kind, that a name refers to. */
-export interface NameMatch {
-  readonly kind: ComponentKind;
-  readonly indices: readonly number[];
-  /** The index of the cluster, if the name is a cluster's name and so refers to all its hosts. */
-  readonly cluster?: number;
-}
+export type ComponentKind = ComponentRef["kind"];
 
 /** The context in which a name is looked up. */
 interface LookupOptions {
@@ -34,6 +30,8 @@ interface LookupOptions {
    * correction of an unknown name. `hasAmount` is true if an amount such as `1 of` precedes the names.
    */
   readonly suits?: (found: NameMatch, hasAmount: boolean) => boolean;
+  /** Set if the caller finds the nearest match for each component, even inside a copy. */
+  readonly isUnscoped?: true;
 }
 
 const KINDS: Readonly<Record<ComponentKind, string>> = {
@@ -50,6 +48,7 @@ const KINDS: Readonly<Record<ComponentKind, string>> = {
  */
 interface LookupReporter {
   readonly limits: ModelSizeLimiter;
+  readonly copies: Copies;
   report(path: KeyPath, message: string): void;
   reportUnknown(
     path: KeyPath,
@@ -79,19 +78,37 @@ export class ScenarioNameTable {
   readonly #vmsByName = new Map<string, number[]>();
   /** Caches the instances matched by each VM name, pattern, folder or tag that the scenario has used. */
   readonly #selections = new Map<string, NameMatch[]>();
+  /** The location of the copy whose definition is being compiled. */
+  #place: number | undefined;
 
   constructor(reporter: LookupReporter) {
     this.#reporter = reporter;
   }
 
   add(kind: ComponentKind, name: string, indices: readonly number[], cluster?: number): void {
-    const match = { kind, indices, ...(cluster !== undefined && { cluster }) };
-    this.#known.set(name, kind);
+    const [owner] = name.split("/", 1);
+    const copied =
+      kind === "host" || kind === "instance" ? this.#reporter.copies.entryOfCluster(owner) : undefined;
+    const entry = copied && copied + name.slice(owner.length);
+    const match = { kind, indices, ...(cluster !== undefined && { cluster }), ...(entry && { entry }) };
+    if (entry) this.#put(entry, match);
+    this.#known.set(entry || name, kind);
     if (indices.length === 1 && !this.#componentNames.has(`${kind} ${indices[0]}`))
       this.#componentNames.set(`${kind} ${indices[0]}`, name);
     this.#put(name, match);
     const short = name.slice(name.indexOf("/") + 1);
     if (short !== name) this.#put(short, match);
+  }
+
+  /** Runs `task`, in which each name means the match that is nearest to `place`, if that is defined. */
+  within<T>(place: number | undefined, task: () => T): T {
+    const outer = this.#place;
+    this.#place = place;
+    try {
+      return task();
+    } finally {
+      this.#place = outer;
+    }
   }
 
   addVm(vm: ListedVm, instance: number): void {
@@ -112,8 +129,8 @@ export class ScenarioNameTable {
 
   #put(name: string, found: NameMatch): void {
     const key = normalizeName(name);
-    const existing = this.#matches.get(key) ?? [];
-    if (!existing.some((other) => isSame(other, found))) this.#matches.set(key, [...existing, found]);
+    const existing = this.#matches.getOrInsert(key, []);
+    if (!existing.some((other) => isSame(other, found))) existing.push(found);
   }
 
   /**
@@ -151,7 +168,8 @@ export class ScenarioNameTable {
   ): NameMatch | undefined {
     const { referrer, reference } = lookup;
     const hasAmount = reference?.amount !== undefined;
-    const parts = this.#meanings(name, kinds, referrer, hasAmount);
+    const place = lookup.isUnscoped ? undefined : (this.#place ?? this.#reporter.copies.placeAt(path));
+    const parts = this.within(place, () => this.#meanings(name, kinds, referrer, hasAmount));
     if (parts.length === 1) return parts[0];
     if (parts.length === 0) {
       const candidates = () => this.candidates(kinds, lookup);
@@ -242,10 +260,18 @@ export class ScenarioNameTable {
     }
   }
 
-  #lookUp(name: string, kinds: readonly ComponentKind[]): NameMatch[] {
+  #lookUp(name: string, kinds: readonly ComponentKind[]): readonly NameMatch[] {
+    const matches = this.#allMatches(name, kinds);
+    const place = this.#place;
+    return withCopiesMerged(
+      place === undefined ? matches : nearestMatches(this.#reporter.copies, matches, place),
+    );
+  }
+
+  #allMatches(name: string, kinds: readonly ComponentKind[]): NameMatch[] {
     const prefixed = name.includes("s/") && kinds.find((kind) => name.startsWith(`${kind}s/`));
     if (prefixed && !this.#matches.has(normalizeName(name)))
-      return this.#lookUp(name.slice(name.indexOf("/") + 1), [prefixed]);
+      return this.#allMatches(name.slice(name.indexOf("/") + 1), [prefixed]);
     const matches =
       this.#matches.get(normalizeName(name)) ?? (kinds.includes("instance") ? this.#select(name) : []);
     return matches.filter(({ kind }) => kinds.includes(kind));
@@ -272,7 +298,7 @@ export class ScenarioNameTable {
 
   /** Returns whether `name` matches any component of the given `kinds`. */
   has(name: string, kinds: readonly ComponentKind[]): boolean {
-    return this.#lookUp(name, kinds).length > 0;
+    return this.#allMatches(name, kinds).length > 0;
   }
 
   /**

@@ -20,41 +20,58 @@ export const ASSUMED_RESPONSE_SECONDS: Distribution = mergedRecoveryPolicy({
 
 export function compileCrews(compilation: Compilation): Crew[] {
   const services = serviceNames(compilation);
-  return Object.entries(compilation.scenario.people ?? {}).map(
-    ([name, { count: size, response, hours, onCall, alarms, reported }]) => {
-      if (onCall !== undefined && hours === undefined)
-        compilation.report(
-          ["people", name, "onCall"],
-          '"onCall" applies outside working hours; specify them, as in hours: Mon..Fri 08:00..18:00',
-          true,
-        );
-      if (hours !== undefined && response === undefined)
-        compilation.report(
-          ["people", name, "hours"],
-          '"hours" requires a response time; specify one, as in response: 10m',
-          true,
-        );
-      if (alarms !== undefined && alarms !== "none" && !services.includes(alarms))
-        compilation.reportUnknown(["people", name, "alarms"], "service", alarms, ["none", ...services]);
-      if (reported !== undefined && alarms === undefined)
-        compilation.report(
-          ["people", name, "reported"],
-          '"reported" applies while monitoring is down; name the monitoring service in "alarms", or write alarms: none',
-          true,
-        );
-      const users =
-        reported === undefined || "kind" in reported ? { after: reported, hours: undefined } : reported;
-      const report = {
-        otherwise: users.after ?? USER_REPORT_DELAY,
-        ...(users.hours && { hours: users.hours }),
-      };
-      return {
-        name,
-        size,
-        ...(response && { response }),
-        ...(hours && { hours, onCall }),
-        ...(alarms && { alarms: { service: services.indexOf(alarms), ...report } }),
-      };
-    },
-  );
+  const {
+    copies,
+    scenario: { people = {} },
+  } = compilation;
+  return copies.teams.map(({ name: team, key: name, place }, index) => {
+    const { count: size, response, hours, onCall, alarms, reported, per } = people[name];
+    if (index === 0 && per !== undefined)
+      compilation.report(
+        per.path,
+        "the first team restarts instances in all clusters, so it cannot have copies; list a central team first",
+        true,
+      );
+    const alerting =
+      alarms === undefined || alarms === "none"
+        ? -1
+        : copies.resolve(
+            copies.services,
+            { name: alarms, path: ["people", name, "alarms"] },
+            copies.around(place),
+          );
+    if (onCall !== undefined && hours === undefined)
+      compilation.report(
+        ["people", name, "onCall"],
+        '"onCall" applies outside working hours; specify them, as in hours: Mon..Fri 08:00..18:00',
+        true,
+      );
+    if (hours !== undefined && response === undefined)
+      compilation.report(
+        ["people", name, "hours"],
+        '"hours" requires a response time; specify one, as in response: 10m',
+        true,
+      );
+    if (alarms !== undefined && alerting === undefined)
+      compilation.reportUnknown(["people", name, "alarms"], "service", alarms, ["none", ...services]);
+    if (reported !== undefined && alarms === undefined)
+      compilation.report(
+        ["people", name, "reported"],
+        '"reported" applies while monitoring is down; name the monitoring service in "alarms", or write alarms: none',
+        true,
+      );
+    const users =
+      reported === undefined || "kind" in reported ? { after: reported, hours: undefined } : reported;
+    const report = {
+      otherwise: users.after ?? USER_REPORT_DELAY,
+      ...(users.hours && { hours: users.hours }),
+    };
+    return {
+      name: team,
+      size,
+      ...(response && { response }),
+      ...(hours && { hours, onCall }),
+      ...(alarms && { alarms: { service: alerting ?? -1, ...report } }),
+    };
+  });
 }

@@ -3,6 +3,7 @@
 import type { Cluster } from "../../model/clusters.ts";
 import type { Datastore } from "../../model/datastores.ts";
 import { clustersOutermostFirst } from "../../model/structure/nesting.ts";
+import { COPIES_MAX } from "../copy-names.ts";
 import { isRestartResponseTimeStated } from "../load/task-response.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import { storageSoftwareDomainName } from "../schema/platform-software.ts";
@@ -10,12 +11,13 @@ import type { Scenario } from "../schema/scenario.ts";
 import { withAvailabilityZones } from "./availability-zones.ts";
 import { clusterRulesOf, withoutForbiddenPlaces } from "./cluster-rules.ts";
 import { Compilation } from "./compilation.ts";
-import { areControllersDedicated, controllerHosts } from "./controllers.ts";
+import { areControllersDedicated, controllerHosts, votingOnlyHosts } from "./controllers.ts";
+import { tooManyCopies } from "./copies.ts";
 import { declaredItemCount } from "./counts.ts";
 import { dedupeRequirements } from "./dependencies.ts";
 import { addDomains } from "./domains/domains.ts";
 import { withoutImpossibleRebuilds } from "./full-datastores.ts";
-import { instanceGroupsOf } from "./groups.ts";
+import { instanceGroupsOf, serviceCountOf } from "./groups.ts";
 import { addHosts } from "./hosts.ts";
 import { addInstances } from "./instances.ts";
 import { hasDaemonSets, withDaemonSetReplicaCounts } from "./kubernetes/daemon-sets.ts";
@@ -48,6 +50,15 @@ function checkedCompilationOf(scenario: Scenario): Compilation {
   return compilation;
 }
 
+/** Returns a compilation of the domains of a scenario without their links, which may have errors. */
+export function compileLocations({ domains = {}, ...others }: Scenario): Compilation {
+  const unlinked = Object.entries(domains).filter(([, { between }]) => between === undefined);
+  const scenario = { ...others, domains: Object.fromEntries(unlinked) };
+  const compilation = new Compilation(scenario, checkSizes(scenario));
+  addDomains(compilation);
+  return compilation;
+}
+
 export function addSite(compilation: Compilation): void {
   addDomains(compilation);
   for (const [name, spec] of Object.entries(compilation.scenario.clusters))
@@ -63,6 +74,14 @@ function checkBasics(compilation: Compilation, scenario: Scenario): void {
         ["domains", name, "in"],
         '"in" creates no domains; specify at least one, as in {rack-1: 2}',
       );
+  for (const { per, hosts } of Object.values(clusters))
+    for (const group of per === undefined ? [] : Object.values(hosts))
+      if (group.per !== undefined)
+        compilation.report(
+          group.per.path,
+          'the hosts of a cluster with "per" cannot have it too; use "count" and "in"',
+          true,
+        );
   if (Object.keys(clusters).length === 0)
     compilation.report(["clusters"], "a scenario needs at least one cluster");
 }
@@ -74,8 +93,11 @@ function checkBasics(compilation: Compilation, scenario: Scenario): void {
 function checkSizes(scenario: Scenario): ModelSizeLimiter {
   const { clusters, domains = {}, services = {} } = scenario;
   const limits = new ModelSizeLimiter();
-  for (const [name, { count = 1 }] of Object.entries(services))
+  for (const [name, { per }] of Object.entries(services)) {
+    const count = serviceCountOf(scenario, name);
+    if (per !== undefined && count > COPIES_MAX) throw tooManyCopies(per.path, count);
     limits.take("services", count, ["services", name]);
+  }
   for (const [cluster, { hosts, instances = {} }] of Object.entries(clusters)) {
     const path = ["clusters", cluster];
     limits.take("clusters", 1, path);
@@ -83,7 +105,7 @@ function checkSizes(scenario: Scenario): ModelSizeLimiter {
       if (spec.instances === undefined)
         limits.take("hosts", declaredItemCount(scenario, spec), [...path, "hosts", name]);
     for (const [name, { count, per }] of Object.entries(instances)) {
-      const times = per === undefined ? 1 : (services[per]?.count ?? 1);
+      const times = per === undefined ? 1 : serviceCountOf(scenario, per);
       limits.take("groups of instances", times, [...path, "instances", name]);
       limits.take("instances", count * times, [...path, "instances", name]);
     }
@@ -113,16 +135,18 @@ function addCluster(compilation: Compilation, name: string, spec: ClusterSpec): 
       [...path, "spare"],
       `spare capacity must be less than the number of hosts (${hosts.length}), but is ${admission.hosts}; add hosts, or specify spare: 0`,
     );
-  const services = serviceNames(compilation);
-  if (management !== "none" && !services.includes(management))
-    compilation.reportUnknown([...path, "management"], "service", management, ["none", ...services]);
+  const { copies } = compilation;
+  const plane = { name: management, path: [...path, "management"] };
+  const managedBy = copies.resolve(copies.services, plane, copies.around(copies.placeAt(path)));
+  if (management !== "none" && managedBy === undefined)
+    compilation.reportUnknown(plane.path, "service", management, ["none", ...serviceNames(compilation)]);
   compilation.clusters.push({
     name,
     platform: on.name,
     hosts,
     instances,
     pools: Object.keys(spec.pools ?? {}).map((pool) => ({ name: pool })),
-    management: services.indexOf(management),
+    management: managedBy ?? -1,
     ...policies,
     admission,
     ...(spec.overcommit.used !== undefined && { usedMemoryLimit: spec.overcommit.used }),
@@ -181,7 +205,11 @@ function addRules(compilation: Compilation, cluster: number): Datastore[] {
     storage,
     witness: datastoreWitnessLocation(compilation, baseScope, storage),
   }));
-  const witnessHosts = stores.flatMap(({ witness }) => (witness?.kind === "host" ? [witness.index] : []));
+  const ofStores = stores.flatMap(({ witness }) => (witness?.kind === "host" ? [witness.index] : []));
+  const witnessHosts = [
+    ...ofStores,
+    ...votingOnlyHosts(names, name, spec).filter((host) => !ofStores.includes(host)),
+  ];
   const scope = { ...baseScope, closed: [...controllers, ...witnessHosts] };
   const roles = { controllers: controllerHosts(names, name, spec), witnesses: witnessHosts };
   compilation.clusters[cluster] = { ...compilation.clusters[cluster], ...roles };

@@ -36,6 +36,7 @@ import {
   type UncertainRangeAtPath,
 } from "../uncertainty/ranges.ts";
 import { withoutDoubleCountedRanges } from "../uncertainty/replaced-ranges.ts";
+import { type ClusterCopies, clusterCopiesOf } from "./cluster-copies.ts";
 import { translationLayersOf } from "./file-translation.ts";
 import {
   folderOf,
@@ -112,6 +113,10 @@ export interface ResolvedScenario {
   readonly overrides: Readonly<Record<string, unknown>>;
   /** `written` and `raw` under the paths that variants and overrides use, which are those of the file. */
   readonly overridable: Pick<ResolvedScenario, "written" | "raw">;
+  /**
+   * Set if a cluster has `per`. `scenario`, `written`, `raw` and `values` then have an entry for each copy.
+   */
+  readonly copies?: ClusterCopies;
   readonly runDefaults?: FileRunDefaults;
   /** What the loader has to say about the file. */
   readonly notes: readonly Diagnostic[];
@@ -218,14 +223,24 @@ export function readScenario(
   };
   const inFile = { ...file, variant, writtenAt: variantPathMapper(variant ?? "", changes, base) };
   if (isOld && variantErrors.length > 0) throw errorFromDiagnostics(inFile, variantErrors);
-  const { written, source, notes, effects, migration } = isOld
+  const edited = isOld
     ? migrated(withOverrides(file, base, all), inFile, textAt)
     : withChanges({ file: inFile, data: base, included, layers }, all);
-  const current = isOld ? written : withoutRemovedServices(written, base);
-  const { numbers, ranges, findings: rangeErrors } = substituteUncertainParameters(current, source, levelOf);
-  if (rangeErrors.length > 0) throw errorFromDiagnostics(source, rangeErrors);
+  const { notes, effects, migration } = edited;
+  const entries = isOld ? edited.written : withoutRemovedServices(edited.written, base);
+  const uncertain = substituteUncertainParameters(entries, edited.source, levelOf);
+  if (uncertain.findings.length > 0) throw errorFromDiagnostics(edited.source, uncertain.findings);
 
-  const builtIn = withSoftwareFailureModes(managementPlaneDefaults(current), current);
+  const copies = clusterCopiesOf(uncertain.numbers, edited.source);
+  const [written, current, numbers] = [edited.written, entries, uncertain.numbers].map(
+    (data) => copies?.expanded(data) ?? data,
+  );
+  const source = copies?.sourceFor(edited.source) ?? edited.source;
+  const ranges = uncertain.ranges.flatMap(
+    (range) => copies?.copyPathsOf(range.path).map((path) => ({ ...range, path })) ?? range,
+  );
+  const planes = managementPlaneDefaults(entries);
+  const builtIn = withSoftwareFailureModes(copies?.repeated(planes) ?? planes, current);
   const defaults = withColdStartFailureModes(builtIn, current);
   const readWith = (keys: RawMap, beneath: DefaultTree): { scenario: Scenario; context: ReadContext } => {
     const context = new ReadContext();
@@ -286,7 +301,8 @@ export function readScenario(
     variant,
     ...(variant !== undefined && !isOld && { variantChanges: { changes, base } }),
     overrides,
-    overridable: { written, raw },
+    overridable: { written: edited.written, raw: copies?.collapsed(raw, edited.written) ?? raw },
+    ...(copies && { copies }),
     notes: [],
     ...migration?.(values),
   };

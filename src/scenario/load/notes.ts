@@ -20,14 +20,14 @@ export function notesOnDefaults(base: ResolvedScenario, variants: readonly Resol
  * Returns a note that lists the instance groups with a default size, because sizes decide whether a cluster
  * has free capacity.
  */
-function defaultSizeNotes({ values }: ResolvedScenario): string[] {
+function defaultSizeNotes({ values, copies, overridable }: ResolvedScenario): string[] {
   const defaulted = new Map<string, string[]>();
-  for (const { path, value, origin } of values) {
+  for (const { path, value, origin } of copies?.collapsedRows(values, overridable.written) ?? values) {
     const [, group, key] = /^clusters\..+\.instances\.(.+)\.(cpu|memory)$/.exec(path) ?? [];
     if (group === undefined || origin !== "assumption") continue;
     defaulted.set(group, [...(defaulted.get(group) ?? []), key === "cpu" ? `${value} vCPUs` : value]);
   }
-  const list = [...defaulted].map(([group, size]) => `${group} (${size.join(", ")})`);
+  const list = [...defaulted].map(([group, size]) => `${group} (${[...new Set(size)].join(", ")})`);
   return list.length === 0 ? [] : [`these instance groups use the default size: ${list.join(", ")}`];
 }
 

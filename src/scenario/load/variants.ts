@@ -96,7 +96,7 @@ function checkChange(key: string, value: unknown, base: RawMap, isOld: boolean):
     key === "clusters" &&
     Object.values(value ?? {}).some((entry) => valueAt(entry, ["count"]) !== undefined)
   )
-    return 'clusters have no "count"; to compare different numbers of clusters, use two files: quorate compare big.yaml small.yaml';
+    return 'clusters have no "count"; give the cluster "per", and change the count of those locations';
   const isSection = changed.length === 1 && isMap(value) && isMap(current);
   if (isSection && Object.keys(value).length === 0) return `to remove the whole section, write ${key}: null`;
   return isSection || isPartialCopy(value, current) ? byPath(changed) : undefined;

@@ -10,7 +10,7 @@ import { withFailureDataSetSyntax } from "./field-data.ts";
 import { weeklyHoursType } from "./hours.ts";
 import { map, mapOfNamedEntries } from "./maps.ts";
 import { duration, meanIntervalOrNeverType, percentage } from "./quantities.ts";
-import { nameAtPathListType, nameAtPathType } from "./reference.ts";
+import { componentReferenceListType, nameAtPathType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
 import { count, optional, required, type SchemaValueOf, setting, word } from "./type.ts";
 
@@ -95,8 +95,8 @@ function updatesDeployments(scenario: RawMap, targets: unknown): boolean {
 
 export const recurringChangeType = map({
   to: required(
-    nameAtPathListType,
-    "target clusters, hosts, instances, domains or services; a list defines rollout stages",
+    componentReferenceListType,
+    "target clusters, hosts, instances, domains or services; a list defines rollout stages, each of which can be a wave of several clusters",
   ),
   every: required(meanIntervalOrNeverType, "interval between rollouts; `never` turns the change off"),
   first: optional(
@@ -106,7 +106,7 @@ export const recurringChangeType = map({
   hours: optional(weeklyHoursType, "maintenance window in which work can start"),
   atOnce: setting(
     count(),
-    "number of targets changed concurrently (maxUnavailable)",
+    "number of targets changed concurrently (maxUnavailable); for hosts, in each cluster",
     sourced(1, "one target at a time"),
   ),
   pause: optional(duration, "bake time between stages"),

@@ -9,7 +9,7 @@ import {
 import { kubernetes } from "../../catalog/platforms/kubernetes.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
-import { asMap, isMap, mapValues, type RawMap } from "../paths.ts";
+import { asMap, isMap, mapValues } from "../paths.ts";
 import { choiceTypeFor, platformType, rebalancingTypeFor } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
@@ -38,7 +38,6 @@ import {
   type SchemaValueOf,
   setting,
   text,
-  toFlowYaml,
   value,
   word,
 } from "./type.ts";
@@ -107,6 +106,7 @@ const keysOn = (platform: Platform) => ({
     platformType(platform),
     "platform that supplies the policies and defaults, with optional settings",
   ),
+  per: optional(domainName, "creates one copy of the cluster in each location: pair-1, pair-2, ..."),
   management: optional(
     text,
     "management plane: the service required for restarts, migration and maintenance; `none` means always available",
@@ -230,9 +230,10 @@ const WITHOUT_VMS = {
 } as const;
 
 function kubernetesCluster(): ReturnType<typeof clusterOn> {
-  const { platform, management, recovery, rebalancing, storage, cost } = keysOn(kubernetes);
+  const { platform, per, management, recovery, rebalancing, storage, cost } = keysOn(kubernetes);
   const type = map({
     platform,
+    per,
     management: {
       ...management,
       meaning: "the service that stands for the Kubernetes API; by default it never fails",
@@ -307,10 +308,9 @@ export const clusterType: SchemaType<ClusterSpec> = {
   read: (node) => {
     if (!isMap(node.written))
       throw new InvalidValueError(`${describeValue(node.written)} is not ${clusterType.words}`);
-    const { per, count, ...single } = node.written;
-    if (per !== undefined || count !== undefined) {
-      const key = per === undefined ? "count" : "per";
-      node.report(countedClusterMessage(String(node.path.at(-1)), single, per), [key], true);
+    const { count, ...single } = node.written;
+    if (count !== undefined) {
+      node.report(COUNTED_CLUSTER_MESSAGE, ["count"], true);
       return clusterType.read(node.withValue(single));
     }
     const on = node.at("platform").read<Platform | undefined>({ read: platformIn });
@@ -337,29 +337,21 @@ export const clusterType: SchemaType<ClusterSpec> = {
   },
 };
 
-/** Returns the host groups, with the cluster's `hostsIn` on those that have no location. */
+/** Returns the host groups, with the cluster's `hostsIn` or `per` on those that have no location. */
 function withClusterLocation({
   hosts,
-  hostsIn: distributed,
-}: Pick<ClusterSpec, "hosts" | "hostsIn">): ClusterSpec["hosts"] {
-  if (hosts === undefined || distributed === undefined) return hosts;
-  return mapValues(hosts, (group) => group && { ...group, in: group.in ?? { distributed } });
+  hostsIn,
+  per,
+}: Pick<ClusterSpec, "hosts" | "hostsIn" | "per">): ClusterSpec["hosts"] {
+  if (hosts === undefined || (hostsIn ?? per) === undefined) return hosts;
+  return mapValues(hosts, (group) => {
+    const distributed = hostsIn ?? (per && group?.instances === undefined ? [per] : undefined);
+    return group && distributed ? { ...group, in: group.in ?? { distributed } } : group;
+  });
 }
 
-/**
- * Returns the error message for a cluster with the unsupported scenario key `count` or `per`. The message
- * shows how to repeat a cluster with a YAML anchor instead.
- */
-function countedClusterMessage(name: string, { platform = "plain", hosts }: RawMap, per: unknown): string {
-  const groups = Object.entries(isMap(hosts) ? hosts : { esx: 3 });
-  const hostsIn = (number: number) =>
-    groups.map(([group, written]) => {
-      const settings = isMap(written) ? written : { count: written };
-      return [group, per === undefined ? written : { ...settings, in: `${per}-${number}` }];
-    });
-  const [first, second] = [1, 2].map((number) => toFlowYaml({ hosts: Object.fromEntries(hostsIn(number)) }));
-  return `clusters have no "count" or "per"; write a separate entry for each: ${name}-1: &${name} {platform: ${toFlowYaml(platform)}, ${first.slice(1)}, then ${name}-2: {<<: *${name}${per === undefined ? "" : `, ${second.slice(1, -1)}`}}`;
-}
+const COUNTED_CLUSTER_MESSAGE =
+  'clusters have no "count"; declare locations, as in domains: {site: 3}, and write per: site';
 
 /**
  * Returns the default `recovery` and `rebalancing` of a platform, which are the first choices that it lists.

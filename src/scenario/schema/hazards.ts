@@ -10,6 +10,10 @@ import { optional, required, type SchemaType, type SchemaValueOf, word } from ".
 const { mtbf, afr, fit, lifetime } = FAILURE_MODE_KEYS;
 
 const keys = map({
+  per: optional(
+    nameAtPathType,
+    "creates an independent hazard in each location, which fails the nearest components",
+  ),
   mtbf: { ...mtbf, meaning: "mean time between events" },
   afr: { ...afr, meaning: "probability of an event within a year" },
   fit: { ...fit, meaning: "events per billion hours" },

@@ -15,7 +15,16 @@ import { locationsType, rejectBothPerAndInKeys } from "./places.ts";
 import { bandwidth, byteSizeType, positiveDuration, quantity, resourceReservation } from "./quantities.ts";
 import { componentReferenceListType, nameAtPathType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
-import { count, either, number, optional, type SchemaType, type SchemaValueOf, setting } from "./type.ts";
+import {
+  count,
+  either,
+  flag,
+  number,
+  optional,
+  type SchemaType,
+  type SchemaValueOf,
+  setting,
+} from "./type.ts";
 
 const hostKeys = {
   count: optional(count(1, 1_000_000), "number of identical hosts, named esx-01, esx-02, ..."),
@@ -45,6 +54,10 @@ const hostKeys = {
   backedBy: optional(
     nameAtPathType,
     "for one host that is itself a VM, that instance, which may be in the same cluster: `backedBy: lab-vm`",
+  ),
+  witness: optional(
+    flag,
+    "whether the hosts only vote, and hold no instances or data; by default true only for a group named `witness` on Harvester",
   ),
   numa: setting(count(1, 64), "number of equal NUMA nodes per host", sourced(1, "NUMA topology is ignored")),
   hugePages: setting(

@@ -1,7 +1,8 @@
 /**
  * Adds the platform's built-in management plane to clusters that lack the scenario key `management`. The
  * plane is added as defaults, so a scenario can override it key by key. A plane that manages several
- * clusters, as vCenter does, runs in the first of those clusters.
+ * clusters, as vCenter does, runs in the first of those clusters. The copies of a cluster share only the
+ * plane of an earlier cluster.
  */
 
 import { STACKED_ETCD } from "../../catalog/platforms/etcd.ts";
@@ -37,9 +38,13 @@ export function managementPlaneDefaults({ clusters, services }: RawMap): Default
     if (platform?.management === undefined) continue;
     const { isShared, instances = {}, controllers, needs, quorum = {}, settings } = platform.management;
     const members = controllers === undefined ? cluster : `${cluster}/controllers`;
-    const service: DefaultTree = needs
-      ? { needs: sourced(`${cluster}/${needs.value}`, needs.source) }
-      : { quorum: mapValues(quorum, (source) => sourced(members, source)), ...settings };
+    const { per } = written;
+    const service: DefaultTree = {
+      ...(typeof per === "string" && { per: sourced(per, "each copy of the cluster has its own plane") }),
+      ...(needs
+        ? { needs: sourced(`${cluster}/${needs.value}`, needs.source) }
+        : { quorum: mapValues(quorum, (source) => sourced(members, source)), ...settings }),
+    };
     const known = shared.get(platform.name);
     const management = known ?? (Object.hasOwn(defaults, "services") ? `${cluster}-${NAME}` : NAME);
     // Skip the built-in management service if the cluster's `management` key names a different service. Also
@@ -48,7 +53,7 @@ export function managementPlaneDefaults({ clusters, services }: RawMap): Default
     const isDefined = isOwnPlane(valueAt(services, [management]), needs ? [] : Object.keys(quorum));
     if (written.management !== undefined && (written.management !== management || isDefined)) continue;
     if (hasEtcd(quorum)) kubernetesApis[management] = STACKED_ETCD;
-    if (isShared) shared.set(platform.name, management);
+    if (isShared && (per === undefined || known !== undefined)) shared.set(platform.name, management);
     defaults = mergeDefaults(defaults, {
       clusters: {
         [cluster]: {

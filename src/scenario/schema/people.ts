@@ -1,10 +1,12 @@
 /** The schema of responder teams and of the time that their work takes. */
+
 import { sourced } from "../../catalog/sourced-default.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import type { ConfigNode } from "./config-node.ts";
 import { weeklyHoursType } from "./hours.ts";
 import { map } from "./maps.ts";
 import { moneyTypeFor } from "./money.ts";
+import { nameAtPathType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
 import { count, either, number, optional, setting, text } from "./type.ts";
 
@@ -50,6 +52,7 @@ export const responderTeamType = map({
     "time until users report an outage that `alarms` misses: `reported: 2h` or `reported: {after: 20m, hours: Mon..Fri 08:00..18:00}`; by default a median of 40 min at any hour",
   ),
   cost: optional(moneyTypeFor(), "cost per team member"),
+  per: optional(nameAtPathType, "creates one such team in each location; `by` then means the nearest"),
 });
 
 /**

@@ -6,7 +6,7 @@ import { map, mapOfNamedEntries, rejectSingleValue } from "./maps.ts";
 import { moneyTypeFor } from "./money.ts";
 import { sloListType } from "./objectives.ts";
 import { QUORUM_KEYS, type QuorumSpec, quorumMembersType, readServiceQuorums } from "./quorums.ts";
-import { componentReferenceListType } from "./reference.ts";
+import { componentReferenceListType, nameAtPathType } from "./reference.ts";
 import { SERVICE_DATA_KEYS, withServiceDataDefaults } from "./service-data.ts";
 import { durationDistribution } from "./time.ts";
 import { count, flag, list, optional, type SchemaType, type SchemaValueOf, text, word } from "./type.ts";
@@ -15,6 +15,10 @@ const keys = map({
   count: optional(
     count(1, 1000),
     "number of identical services (tenant-1, tenant-2, ...), each with its `per` instances",
+  ),
+  per: optional(
+    nameAtPathType,
+    "creates `count` services in each location, whose names mean the nearest match",
   ),
   needs: optional(
     componentReferenceListType,

@@ -3,6 +3,7 @@
 import { MACHINE_PLATFORMS } from "../../catalog/platforms/index.ts";
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
+import { refuseClusterCopies } from "../load/cluster-copies.ts";
 import { errorFromDiagnostics, type ScenarioSource } from "../load/problems.ts";
 import { formatKeyPath, isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { describeValue } from "../schema/type.ts";
@@ -42,6 +43,7 @@ export function translateAndApplyChanges(
     throw refusal(
       `cannot translate to ${describeValue(name)}; ${spellingSuggestionText(String(name), Object.keys(PRODUCTION_SETUPS))}`,
     );
+  refuseClusterCopies(base, source, "a translation");
   const draft = new TranslationDraft(base, target);
   if (draft.clusters.length === 0) throw refusal("no cluster runs VMs on physical hosts; remove this key");
   const moved = (): [string, RawMap][] =>

@@ -199,14 +199,13 @@ describe("advice that takes more than one line leads to a valid scenario", () =>
   const offices = "domains: {office: {count: 3}, small-site: {}}\n";
   const edge = "platform: proxmox, hosts: {pve: 2}";
 
-  test("for a cluster in each office", () => {
-    const [, first, second] =
-      /entry for each: (.*), then (.*})$/m.exec(
-        errorOf(`${offices}clusters: {edge: {per: office, ${edge}}}`),
-      ) ?? [];
-    const model = compile(parseScenario(`${offices}clusters:\n  ${first}\n  ${second}\n`, "s.yaml"));
+  test("for several like clusters", () => {
+    const [, domains, per] =
+      /as in (domains: .*?}), and write (per: \w+)/.exec(errorOf(`clusters: {edge: {count: 3, ${edge}}}`)) ??
+      [];
+    const model = compile(parseScenario(`${domains}\nclusters: {edge: {${per}, ${edge}}}`, "s.yaml"));
     const places = model.hosts.map(({ requirements }) => model.domains[requirements[0].domains[0]].name);
-    expect(places).toEqual(["office-1", "office-1", "office-2", "office-2"]);
+    expect(places).toEqual(["site-1", "site-1", "site-2", "site-2", "site-3", "site-3"]);
   });
 
   test("for a third quorum member", () => {

@@ -87,7 +87,7 @@ test.each([
   [{ domains: "link: {between: site, in: site}" }, '"in" does not apply to a link'],
   [{ domains: "link: {kind: site-link}" }, "a link needs the locations that it joins"],
   [{ domains: "a: {between: site}, b: {between: rack}" }, "rack-1 is inside site-1, and both have links"],
-  [{ domains: "zone: 40, link: {between: zone}" }, "links can join at most 30 locations"],
+  [{ domains: "zone: 1000, link: {between: zone}" }, "more than 200,000 domains"],
   [{ storage: "1 of array" }, "write `storage: {mirrored: {arrays: [array]}}`"],
   [{ storage: "{mirrored: {arrays: array-1}}" }, "a mirror needs exactly two arrays, not 1"],
   [{ storage: "{mirrored: {preferred: witness-site}}" }, "write site-1 or site-2"],

@@ -81,7 +81,7 @@ test.each([
   ],
   ["a path is none", "  a:\n    clusters..count: 5\n", 16, "is not a path"],
   ["it has variants", "  a:\n    variants: {}\n", 16, "variants"],
-  ["it has more clusters", "  a:\n    clusters: {site: {count: 2}}\n", 16, "quorate compare"],
+  ["it has more clusters", "  a:\n    clusters: {site: {count: 2}}\n", 16, 'give the cluster "per"'],
   ["it is no map", "  a: 5\n", 15, "expected a map of paths"],
   ["it is empty", "  a:\n", 15, "expected a map of paths"],
   ["it is named as the scenario is", "  base: {}\n", 15, "is the name of the baseline"],

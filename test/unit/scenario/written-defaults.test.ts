@@ -45,7 +45,10 @@ function expectSame(file, text, rows, model) {
 }
 
 function defaultsOf(resolved) {
-  return valuesWithUnsettableFlags(resolved).filter(({ origin, fixed }) => origin !== "set by you" && !fixed);
+  const rows = valuesWithUnsettableFlags(resolved);
+  return (resolved.copies?.collapsedRows(rows, resolved.overridable.written) ?? rows).filter(
+    ({ origin, fixed }) => origin !== "set by you" && !fixed,
+  );
 }
 
 test.each([...Object.entries(SITES), ...BUNDLED])(

@@ -2,13 +2,15 @@
  * Runs the rollout stages that update hosts, by handing each host in turn to `Maintenance`. No drain starts
  * outside the change's maintenance window, or while the management plane is down, the cluster is degraded,
  * admission control cannot spare the host, or the datastore is waiting for replicas. A cluster runs one such
- * stage at a time, and other changes wait. Hosts are drained in a random order, so their order in the
- * scenario does not matter. Event handlers here only schedule a timer for the same instant. This class
- * therefore never acts in the middle of another module's update, and it handles simultaneous events in one
- * pass.
+ * stage at a time, and other changes wait. The clusters of one stage proceed independently, each in its own
+ * lane. Hosts are drained in a random order, so their order in the scenario does not matter. Event handlers
+ * here only schedule a timer for the same instant. This class therefore never acts in the middle of another
+ * module's update, and it handles simultaneous events in one pass.
  */
+
 import { NONE } from "../../../kernel/none.ts";
 import { nextTimeWithinHours } from "../../../model/hours.ts";
+import { lanesOf } from "../../../model/structure/lanes.ts";
 import { INSTANCE_LOST, INSTANCE_STARTING } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
@@ -30,28 +32,35 @@ interface HostStagesDeps {
   readonly volumes: Pick<StorageDrainGate, "canSpare" | "areWholeFor">;
 }
 
+/** The hosts of one stage in one cluster. */
+interface Lane {
+  readonly change: number;
+  readonly cluster: number;
+  readonly hosts: readonly number[];
+  readonly first: number;
+}
+
 export class HostStageRunner implements Mechanism, StageRunner {
   readonly hasUnfinishedWork = false;
   private readonly context: MechanismContext;
   private readonly deps: HostStagesDeps;
   private readonly nextTimer: number;
-  /** For each cluster, the change that is being rolled out to its hosts, or `NONE`. */
-  private readonly change: Int32Array;
-  /** For each change, the index of the current stage of its rollout. */
-  private readonly stage: Int32Array;
-  /**
-   * For each planned change, such as a host upgrade, the cluster that its rollout is waiting for, or `NONE`.
-   * Only one rollout at a time may work on a cluster's hosts.
-   */
-  private readonly awaited: Int32Array;
-  /**
-   * For each change, the number of hosts in the current rollout stage whose maintenance has been started or
-   * skipped.
-   */
+  /** The lanes of all stages, in the order of their changes. */
+  private readonly lanes: readonly Lane[];
+  /** The indexes of the lanes, by change and stage, and by cluster. */
+  private readonly lanesOfStage: readonly (readonly number[])[][];
+  private readonly lanesOfCluster: readonly (readonly number[])[];
+  /** For each cluster, the lane that is working on its hosts, or `NONE`. */
+  private readonly lane: Int32Array;
+  /** For each lane, 1 while it waits for another rollout to leave its cluster. */
+  private readonly isQueued: Uint8Array;
+  /** For each lane, the number of hosts whose maintenance has been started or skipped. */
   private readonly begun: Int32Array;
+  /** For each change, the number of lanes of its current stage that have not ended. */
+  private readonly open: Int32Array;
   private readonly waits: RolloutWaitTracker;
-  /** For each change, the hosts of its current stage in the order in which they are drained. */
-  private readonly order: readonly Int32Array[];
+  /** The hosts of each lane in the order in which they are drained, from `Lane.first` on. */
+  private readonly order: Int32Array;
   /**
    * For each change, whether it can cause failures. Such failures affect other clusters too, because all
    * clusters share the responders who handle them.
@@ -66,59 +75,76 @@ export class HostStageRunner implements Mechanism, StageRunner {
     this.canGoWrong = changes.map((_, change) => risky.has(change));
     const { timers, arrays } = context.engine;
     this.nextTimer = timers.block(clusters.length, (cluster) => this.next(cluster));
-    this.change = arrays.int32(clusters.length).fill(NONE);
-    this.stage = arrays.int32(changes.length);
-    this.awaited = arrays.int32(changes.length).fill(NONE);
-    this.begun = arrays.int32(changes.length);
-    this.waits = new RolloutWaitTracker(context);
-    this.order = changes.map(({ stages }) =>
-      arrays.int32(
-        stages.reduce((most, { kind, subjects }) => Math.max(most, kind === "host" ? subjects.length : 0), 0),
+    const lanes: Lane[] = [];
+    const lanesOfCluster: number[][] = clusters.map(() => []);
+    let total = 0;
+    this.lanesOfStage = changes.map(({ stages }, change) =>
+      stages.map((stage) =>
+        (stage.kind === "host" ? lanesOf(context.model, stage) : []).map(({ subjects: hosts }) => {
+          const { cluster } = context.model.hosts[hosts[0]];
+          lanesOfCluster[cluster].push(lanes.length);
+          total += hosts.length;
+          return lanes.push({ change, cluster, hosts, first: total - hosts.length }) - 1;
+        }),
       ),
     );
+    this.lanes = lanes;
+    this.lanesOfCluster = lanesOfCluster;
+    this.lane = arrays.int32(clusters.length).fill(NONE);
+    this.isQueued = arrays.uint8(lanes.length);
+    this.begun = arrays.int32(lanes.length);
+    this.open = arrays.int32(changes.length);
+    this.waits = new RolloutWaitTracker(context, lanes.length);
+    this.order = arrays.int32(total);
   }
 
   beginStage(change: number, stage: number): void {
-    this.stage[change] = stage;
-    this.begun[change] = 0;
-    const hosts = this.hostsOf(change);
-    this.order[change].set(hosts);
-    this.order[change].subarray(0, hosts.length).sort(this.context.state.ranks.compare);
-    const cluster = this.clusterOf(change);
-    this.awaited[change] = cluster;
-    if (this.change[cluster] === NONE) this.admitAfter(change, cluster);
+    const lanes = this.lanesOfStage[change][stage];
+    this.open[change] = lanes.length;
+    for (const lane of lanes) {
+      const { hosts, first } = this.lanes[lane];
+      this.begun[lane] = 0;
+      this.isQueued[lane] = 1;
+      this.order.set(hosts, first);
+      this.order.subarray(first, first + hosts.length).sort(this.context.state.ranks.compare);
+    }
+    for (const lane of lanes) {
+      const { cluster } = this.lanes[lane];
+      if (this.lane[cluster] === NONE) this.admitAfter(change, cluster);
+    }
   }
 
   /**
    * Stops the current rollout stage of `change` from starting on further hosts. Hosts that are already out of
    * service finish their maintenance. Drains are canceled, and those hosts stay in service.
    */
-  stopStage(change: number): void {
-    const hosts = this.hostsOf(change);
-    this.begun[change] = hosts.length;
-    this.waits.end(change);
-    const cluster = this.clusterOf(change);
-    if (this.change[cluster] !== change) return;
-    this.context.engine.queue.cancel(this.nextTimer + cluster);
-    this.wake(cluster);
-    for (const host of hosts) this.deps.maintenance.cancelDrain(host);
+  stopStage(change: number, stage: number): void {
+    for (const lane of this.lanesOfStage[change][stage]) {
+      const { hosts, cluster } = this.lanes[lane];
+      this.begun[lane] = hosts.length;
+      this.waits.end(change, lane);
+      if (this.lane[cluster] !== lane) continue;
+      this.context.engine.queue.cancel(this.nextTimer + cluster);
+      this.wake(cluster);
+      for (const host of hosts) this.deps.maintenance.cancelDrain(host);
+    }
   }
 
   /**
    * Handles a host that could not be drained. If the cluster's policy has `stopsWhenBlocked` and the rollout
-   * updates one host at a time, the remaining hosts of the current stage are skipped too.
+   * updates one host at a time, the remaining hosts of the current lane are skipped too.
    */
   hostSkipped(host: number): void {
     const { hosts, clusters, changes } = this.context.model;
     const { cluster } = hosts[host];
-    const change = this.change[cluster];
-    if (change !== NONE && clusters[cluster].maintenance.stopsWhenBlocked && changes[change].atOnce === 1)
-      this.begun[change] = this.hostsOf(change).length;
+    const lane = this.lane[cluster];
+    if (lane === NONE || !clusters[cluster].maintenance.stopsWhenBlocked) return;
+    if (changes[this.lanes[lane].change].atOnce === 1) this.begun[lane] = this.lanes[lane].hosts.length;
   }
 
   /** Returns whether a change is being rolled out to the hosts of `cluster`. */
   isAtWorkIn(cluster: number): boolean {
-    return this.change[cluster] !== NONE;
+    return this.lane[cluster] !== NONE;
   }
 
   /**
@@ -128,7 +154,10 @@ export class HostStageRunner implements Mechanism, StageRunner {
   isUpgrading(cluster: number): boolean {
     if (!this.isAtWorkIn(cluster)) return false;
     const { model, engine } = this.context;
-    const open = nextTimeWithinHours(model.changes[this.change[cluster]].hours, engine.queue.now);
+    const open = nextTimeWithinHours(
+      model.changes[this.lanes[this.lane[cluster]].change].hours,
+      engine.queue.now,
+    );
     return open <= engine.queue.now || this.deps.maintenance.busyIn(cluster) > 0;
   }
 
@@ -139,7 +168,7 @@ export class HostStageRunner implements Mechanism, StageRunner {
    */
   wake(cluster: number): void {
     const { queue } = this.context.engine;
-    if (this.change[cluster] !== NONE && !queue.isPending(this.nextTimer + cluster))
+    if (this.lane[cluster] !== NONE && !queue.isPending(this.nextTimer + cluster))
       queue.schedule(this.nextTimer + cluster, queue.now);
   }
 
@@ -148,46 +177,47 @@ export class HostStageRunner implements Mechanism, StageRunner {
    * round-robin order, starting after the change `last`.
    */
   private admitAfter(last: number, cluster: number): void {
-    const later = this.awaited.indexOf(cluster, last + 1);
-    const change = later === NONE ? this.awaited.indexOf(cluster) : later;
-    this.change[cluster] = change;
-    if (change === NONE) return;
-    this.awaited[change] = NONE;
+    const queued = this.lanesOfCluster[cluster].filter((lane) => this.isQueued[lane] === 1);
+    const lane = queued.find((each) => this.lanes[each].change > last) ?? queued.at(0) ?? NONE;
+    this.lane[cluster] = lane;
+    if (lane === NONE) return;
+    this.isQueued[lane] = 0;
     this.context.events.clusterChecked(cluster);
     this.next(cluster);
   }
 
   /**
    * Continues rolling maintenance in `cluster` by draining as many further hosts as are allowed now. After
-   * the last host is done, ends the rollout stage.
+   * the last host of the last lane is done, ends the rollout stage.
    */
   private next(cluster: number): void {
-    const change = this.change[cluster];
+    const lane = this.lane[cluster];
+    if (lane === NONE) return;
+    const { change, hosts, first } = this.lanes[lane];
     const { model, engine, events, path } = this.context;
-    if (change === NONE || (path.isIdle(cluster) && !this.canGoWrong[change])) return;
+    if (path.isIdle(cluster) && !this.canGoWrong[change]) return;
     const { maintenance } = this.deps;
     const { hours, atOnce } = model.changes[change];
-    const hosts = this.hostsOf(change);
-    while (this.begun[change] < hosts.length) {
+    while (this.begun[lane] < hosts.length) {
       if (maintenance.busyIn(cluster) >= atOnce) return;
       const open = nextTimeWithinHours(hours, engine.queue.now);
       if (open > engine.queue.now) {
         engine.queue.schedule(this.nextTimer + cluster, open);
         return;
       }
-      const host = this.order[change][this.begun[change]];
+      const host = this.order[first + this.begun[lane]];
       const obstacle = this.obstacleTo(host, cluster);
       if (obstacle !== undefined) {
-        this.wait(change, host, obstacle);
+        this.wait(lane, host, obstacle);
         return;
       }
-      this.waits.end(change);
-      this.begun[change]++;
+      this.waits.end(change, lane);
+      this.begun[lane]++;
       maintenance.maintain(host, change);
     }
     if (maintenance.busyIn(cluster) > 0) return;
-    this.waits.end(change);
-    events.stageEnded(change);
+    this.waits.end(change, lane);
+    if (--this.open[change] === 0) events.stageEnded(change);
     this.admitAfter(change, cluster);
   }
 
@@ -210,16 +240,17 @@ export class HostStageRunner implements Mechanism, StageRunner {
    * Records that the rollout is waiting because `obstacle` prevents the drain of `host`. Does nothing while
    * other hosts of the cluster are under maintenance, or if that wait is already recorded.
    */
-  private wait(change: number, host: number, obstacle: MaintenanceObstacle): void {
-    const { model, parts } = this.context;
-    const { cluster } = model.hosts[host];
-    if (this.deps.maintenance.busyIn(cluster) > 0 || this.waits.isWaitingFor(change, obstacle)) return;
+  private wait(lane: number, host: number, obstacle: MaintenanceObstacle): void {
+    const { parts } = this.context;
+    const { change, cluster } = this.lanes[lane];
+    if (this.deps.maintenance.busyIn(cluster) > 0 || this.waits.isWaitingFor(lane, obstacle)) return;
     const blocker = obstacle === COMPONENT_DOWN ? this.firstDownIn(cluster) : host;
     this.waits.begin(
       change,
       parts.firstCluster + cluster,
       obstacle,
       obstacle === MANAGEMENT_PLANE_DOWN ? NONE : blocker,
+      lane,
     );
   }
 
@@ -251,13 +282,5 @@ export class HostStageRunner implements Mechanism, StageRunner {
     // only if a disruption budget requires it.
     if (this.context.model.clusters[cluster].kubernetes !== undefined) return false;
     return totals.ofCluster(cluster, INSTANCE_STARTING) + totals.ofCluster(cluster, INSTANCE_LOST) > 0;
-  }
-
-  private hostsOf(change: number): readonly number[] {
-    return this.context.model.changes[change].stages[this.stage[change]].subjects;
-  }
-
-  private clusterOf(change: number): number {
-    return this.context.model.hosts[this.hostsOf(change)[0]].cluster;
   }
 }

@@ -207,7 +207,8 @@ export class Maintenance implements Mechanism {
     const { changes, hosts } = this.context.model;
     return changes.findIndex(({ stages }) =>
       stages.some(
-        ({ kind, subjects }) => kind === "host" && hosts[subjects[0]].cluster === hosts[host].cluster,
+        ({ kind, subjects }) =>
+          kind === "host" && subjects.some((other) => hosts[other].cluster === hosts[host].cluster),
       ),
     );
   }

@@ -187,13 +187,13 @@ export class ServiceDataCopyTracker {
     const { model, parts } = this.context;
     const { partitions, isUp } = this.deps;
     if (partitions === undefined || !partitions.map.isPartitioned) return true;
-    const { map, sideOfQuorum } = partitions;
+    const { map } = partitions;
     const site = this.siteOf(member);
     const isReached = (part: number): boolean => isUp(part) && map.reaches(site, map.siteOf(part));
     const servesMember = (quorum: number): boolean =>
       model.quorums[quorum].members
         .map((voter) => parts.of(voter))
-        .some((voter) => map.isOn(sideOfQuorum[quorum], voter) && isReached(voter));
+        .some((voter) => partitions.isOnSideOf(quorum, voter) && isReached(voter));
     const quorums = need.filter((part) => part >= parts.firstQuorum && part < parts.firstService);
     if (quorums.length > 0) return quorums.every((part) => servesMember(part - parts.firstQuorum));
     const leaves = need.filter((part) => part < parts.firstQuorum);
@@ -201,16 +201,16 @@ export class ServiceDataCopyTracker {
   }
 
   /**
-   * Returns the site of `member` as a bit mask. This is the site of the member's first component that is up
+   * Returns the site of `member`, or `NONE`. This is the site of the member's first component that is up
    * or, if none is up, of its first component. Components without a site are ignored.
    */
   private siteOf(member: number): number {
     const { partitions, isUp } = this.deps;
-    let found = 0;
+    let found = NONE;
     for (const part of this.partsOf[member]) {
-      const site = part < this.context.parts.firstQuorum ? (partitions?.map.siteOf(part) ?? 0) : 0;
-      if (site !== 0 && isUp(part)) return site;
-      found ||= site;
+      const site = part < this.context.parts.firstQuorum ? (partitions?.map.siteOf(part) ?? NONE) : NONE;
+      if (site !== NONE && isUp(part)) return site;
+      if (found === NONE) found = site;
     }
     return found;
   }

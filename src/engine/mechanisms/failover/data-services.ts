@@ -78,11 +78,7 @@ export class PrimaryRoleDispatcher implements Mechanism {
     if (isInstance || !up || part >= firstQuorum) return;
     if (part >= firstDomain) this.sharedDisks.domainReturned(part - firstDomain);
     // Wake the roles that have no primary, because a restore may have been waiting for this host or array.
-    this.wakeAll((role) => !role.isHeld);
-  }
-
-  wakeAll(matches: (role: PrimaryRole) => boolean = () => true): void {
-    for (let role = 0; role < this.roles.length; role++) if (matches(this.roles[role])) this.wake(role);
+    for (let role = 0; role < this.roles.length; role++) if (!this.roles[role].isHeld) this.wake(role);
   }
 
   /** Records that the component `part` has lost its data. See `DataHolderTracker.wipe`. */
@@ -133,7 +129,7 @@ export class PrimaryRoleDispatcher implements Mechanism {
     this.roles[role].update();
   }
 
-  private wake(role: number): void {
+  wake(role: number): void {
     const { queue } = this.context.engine;
     if (!queue.isPending(this.timer + role)) queue.schedule(this.timer + role, queue.now);
   }

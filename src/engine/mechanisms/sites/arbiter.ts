@@ -9,7 +9,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { componentOfStorageSide, type DatastoreArbitration } from "../../../model/arbitration.ts";
 import { majoritySize } from "../../../model/structure/terms.ts";
 import type { MechanismContext } from "../context.ts";
-import { ALL_SITES_MASK, type SiteReachability } from "./site-map.ts";
+import { ALL_SITES_MASK, type GroupSides } from "./group-sides.ts";
 
 /** The copies of a datastore's data. A `side` is a position in `DatastoreArbitration.sides`. */
 export interface DatastoreCopies {
@@ -79,21 +79,21 @@ export class DatastoreArbiter {
   readonly rules: DatastoreArbitration;
   readonly copies: DatastoreCopies;
   private readonly context: MechanismContext;
-  private readonly map: SiteReachability;
+  private readonly sites: GroupSides;
   private readonly state: ArbiterState;
   private readonly witness: number;
   private readonly stream: number;
 
   constructor(
     context: MechanismContext,
-    map: SiteReachability,
+    sites: GroupSides,
     state: ArbiterState,
     store: number,
     rules: DatastoreArbitration,
     copies: DatastoreCopies,
   ) {
     this.context = context;
-    this.map = map;
+    this.sites = sites;
     this.state = state;
     this.store = store;
     this.rules = rules;
@@ -118,7 +118,7 @@ export class DatastoreArbiter {
   sidesIn(within: number): number {
     let sides = 0;
     for (let side = 0; side < this.rules.sides.length; side++)
-      if (this.copies.holdersOf(side).some((part) => this.map.isReachableOn(within, part)))
+      if (this.copies.holdersOf(side).some((part) => this.sites.isReachableOn(within, part)))
         sides |= 1 << side;
     return sides;
   }
@@ -128,7 +128,7 @@ export class DatastoreArbiter {
    * datastore serving.
    */
   canContinueIn(within: number): boolean {
-    const isThere = (part: number): boolean => this.map.isReachableOn(within, part);
+    const isThere = (part: number): boolean => this.sites.isReachableOn(within, part);
     const { sides } = this.rules;
     const hasData = sides.length === 0 || sides.some((_, side) => this.copies.hasCurrent(side, isThere));
     return hasData && this.hasVotes(within, this.sidesIn(within));
@@ -172,14 +172,14 @@ export class DatastoreArbiter {
   }
 
   private hasWitnessIn(within: number): boolean {
-    return this.witness !== NONE && this.map.isReachableOn(within, this.witness);
+    return this.witness !== NONE && this.sites.isReachableOn(within, this.witness);
   }
 
   private hasVotes(within: number, sides: number): boolean {
     const { monitors, ownerHasMajority } = this.rules;
     if (monitors.length > 0) {
       const reachable = monitors.filter((monitor) =>
-        this.map.isReachableOn(within, this.context.parts.of(monitor)),
+        this.sites.isReachableOn(within, this.context.parts.of(monitor)),
       );
       if (reachable.length < majoritySize(monitors.length)) return false;
       if (this.rules.sides.length === 0) return true;
@@ -206,7 +206,8 @@ export class DatastoreArbiter {
   }
 
   private isWitnessReached(): boolean {
-    const { map, witness } = this;
+    const { witness } = this;
+    const { map } = this.sites;
     if (!this.hasWitnessIn(ALL_SITES_MASK)) return false;
     const site = map.siteOf(witness);
     return this.rules.sides.some((_, side) => map.reaches(site, map.siteOf(this.copies.holdersOf(side)[0])));

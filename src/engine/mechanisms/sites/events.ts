@@ -3,11 +3,10 @@ import type { LossyRecovery, PrimaryWaitReason } from "../../../model/service-da
 import { KubernetesEvents } from "../kubernetes/events.ts";
 
 export class SiteEvents extends KubernetesEvents {
-  /**
-   * Each cluster and quorum group has chosen the side of the partition on which it continues, after a change
-   * in the links between sites.
-   */
-  sidesChosen(): void {}
+  /** A cluster has chosen the side of a partition on which it continues, which may be the same as before. */
+  sideChosen(_cluster: number): void {}
+  /** A partition may have changed what the members of an entry of `Model.data` can reach. */
+  reachChanged(_data: number): void {}
   /** A member of a quorum group has lost or regained contact with the side on which the group continues. */
   memberSevered(_quorum: number, _member: number, _isSevered: boolean): void {}
   /**

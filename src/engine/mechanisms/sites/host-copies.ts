@@ -58,11 +58,12 @@ export class HostBackedCopies implements DatastoreCopies {
 
   isResyncing(): boolean {
     const { degraded, state, sets, hostOf, isReachable } = this.volumes.replicas;
-    return degraded.between(0, state.length).some((replica) => {
+    const [first, end] = [this.store, this.store + 1].map(
+      (each) => sets.firstReplica[sets.firstOfStore[each]],
+    );
+    return degraded.between(first, end).some((replica) => {
       const isBehind = state[replica] !== REPLICA_CURRENT && state[replica] !== REPLICA_ABSENT;
-      return (
-        isBehind && sets.storeIndex[sets.setOf[replica]] === this.store && isReachable[hostOf[replica]] === 1
-      );
+      return isBehind && isReachable[hostOf[replica]] === 1;
     });
   }
 

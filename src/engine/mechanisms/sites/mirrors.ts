@@ -17,7 +17,7 @@ import type { DatastoreCopies, DatastoreVoteResult } from "./arbiter.ts";
 
 export interface MirrorListener {
   /** Called when the data of a mirror has changed, so that the datastore's votes must be counted again. */
-  readonly changed: () => void;
+  readonly changed: (store: number) => void;
   /** Responders have forced the array of `side` into service. */
   readonly forced: (store: number, side: number) => void;
 }
@@ -108,7 +108,7 @@ export class MirroredArrays {
       this.current[store] &= ~(1 << side);
       if (this.current[store] === 0)
         for (const instance of this.instancesOf(store)) this.context.events.volumeLost(instance);
-      this.listener.changed();
+      this.listener.changed(store);
     }
   }
 
@@ -170,7 +170,7 @@ export class MirroredArrays {
     else if (kind === TAKEOVER) this.listener.forced(store, (usable & 1) === 1 ? 0 : 1);
     else this.current[store] |= reachable;
     if (kind === RESTORE) this.listener.forced(store, (reachable & 1) === 1 ? 0 : 1);
-    this.listener.changed();
+    this.listener.changed(store);
   }
 
   private report(store: number, hasStopped: boolean): void {

@@ -1,10 +1,11 @@
 /** Chooses the side of a partition on which a cluster or a quorum group continues. */
 import { NONE } from "../../../kernel/none.ts";
+import type { ClusterLinkGroup } from "../../../model/structure/link-groups.ts";
 import { majoritySize } from "../../../model/structure/terms.ts";
 import type { MechanismContext } from "../context.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { DatastoreArbiter } from "./arbiter.ts";
-import type { SiteReachability } from "./site-map.ts";
+import type { GroupSides } from "./group-sides.ts";
 
 /**
  * The scores by which the sides of a partition are compared, from the most to the least important. Higher is
@@ -14,14 +15,18 @@ type Merits = readonly (number | boolean)[];
 
 export class PartitionSideChooser {
   private readonly context: MechanismContext;
-  private readonly map: SiteReachability;
+  private readonly ofClusters: readonly GroupSides<ClusterLinkGroup>[];
   private readonly quorums: QuorumGroups;
   /** For each quorum group, the component indices of its members. */
   private readonly members: readonly (readonly number[])[];
 
-  constructor(context: MechanismContext, map: SiteReachability, quorums: QuorumGroups) {
+  constructor(
+    context: MechanismContext,
+    ofClusters: readonly GroupSides<ClusterLinkGroup>[],
+    quorums: QuorumGroups,
+  ) {
     this.context = context;
-    this.map = map;
+    this.ofClusters = ofClusters;
     this.quorums = quorums;
     this.members = context.model.quorums.map(({ members }) =>
       members.map((member) => context.parts.of(member)),
@@ -33,11 +38,12 @@ export class PartitionSideChooser {
    * they determine the side. Otherwise its storage and quorums do. A tie leaves the cluster where it is.
    */
   ofCluster(cluster: number, arbiters: readonly DatastoreArbiter[], sides: readonly number[]): number {
-    const { map } = this;
+    const sites = this.ofClusters[cluster];
+    const { map } = sites;
     const stretched = arbiters.filter(({ rules }) => rules.sides.length === 2);
     const reachable = this.context.model.clusters[cluster].hosts.filter((host) => map.isReachable(host));
     return bestOf(sides, (side) => {
-      const hosts = reachable.filter((host) => map.isOn(side, host));
+      const hosts = reachable.filter((host) => sites.isOn(side, host));
       const taking = stretched.map((arbiter) => arbiter.sidesIn(side));
       const missing = stretched.map(({ copies }, i) =>
         taking[i] === 0 ? 0 : copies.missingOn(taking[i] >> 1),
@@ -67,32 +73,33 @@ export class PartitionSideChooser {
     voting: number,
   ): number {
     if (sides.length === 1) return voting;
-    const { map } = this;
+    const sites = this.ofClusters[cluster];
+    const { map } = sites;
     const hosts = this.context.model.clusters[cluster].hosts.filter((host) => map.isReachable(host));
     const holders = arbiters.flatMap(({ rules, copies }) =>
       rules.sides.flatMap((_, i) => copies.holdersOf(i)),
     );
-    const core = [...hosts, ...holders].filter((part) => map.isReachableOn(voting, part));
+    const core = [...hosts, ...holders].filter((part) => sites.isReachableOn(voting, part));
     return bestOf(
-      sides.filter((side) => core.every((part) => map.isOn(side, part))),
-      (side) => [hosts.filter((host) => map.isOn(side, host)).length, side === voting],
+      sides.filter((side) => core.every((part) => sites.isOn(side, part))),
+      (side) => [hosts.filter((host) => sites.isOn(side, host)).length, side === voting],
     );
   }
 
   /**
    * Returns the side with the most voting members of `group`. Ties go to the side with the group's leader.
    */
-  ofQuorum(group: number, sides: readonly number[]): number {
+  ofQuorum(group: number, sites: GroupSides, sides: readonly number[]): number {
     const leader = this.quorums.leadingPartOf(group);
     return bestOf(sides, (side) => {
       const voters = this.members[group]
         .flatMap((part, position) =>
-          this.map.isOn(side, part) ? [this.quorums.members.voteOf(group, position)] : [],
+          sites.isOn(side, part) ? [this.quorums.members.voteOf(group, position)] : [],
         )
         .filter(({ hasVote }) => hasVote);
       return [
         voters.length,
-        leader !== NONE && this.map.isOn(side, leader),
+        leader !== NONE && sites.isOn(side, leader),
         voters.every(({ isSevered }) => !isSevered),
       ];
     });
@@ -103,24 +110,21 @@ export class PartitionSideChooser {
     const isReplicated = model.stores.some(
       (store) => store.kind === "replicated" && store.cluster === cluster,
     );
-    const { terms = [] } = model.services[model.clusters[cluster].management] ?? {};
-    const managing = terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "quorum"));
-    const hosted = [...this.members.keys()].filter((group) =>
+    const sites = this.ofClusters[cluster];
+    const hosted = sites.group.hosted.filter((group) =>
       this.members[group].some((part) => this.isIn(cluster, part)),
     );
     return [
       hosts.some((host) => state.stalled[host] === 0),
-      isReplicated ? new Set(hosts.map((host) => this.map.siteOf(host))).size : 0,
-      managing.filter(({ index }) => this.hasMajority(index, side)).length,
-      hosted.filter((group) => this.hasMajority(group, side)).length,
+      isReplicated ? new Set(hosts.map((host) => sites.map.siteOf(host))).size : 0,
+      sites.group.managing.filter((group) => this.hasMajority(sites, group, side)).length,
+      hosted.filter((group) => this.hasMajority(sites, group, side)).length,
     ];
   }
 
-  private hasMajority(group: number, side: number): boolean {
+  private hasMajority(sites: GroupSides, group: number, side: number): boolean {
     const members = this.members[group];
-    return (
-      members.filter((part) => this.map.isReachableOn(side, part)).length >= majoritySize(members.length)
-    );
+    return members.filter((part) => sites.isReachableOn(side, part)).length >= majoritySize(members.length);
   }
 
   /** Returns whether `part` is a host of `cluster`, or runs on one at any depth of nesting. */

@@ -1,44 +1,31 @@
 /**
- * Tracks which sites can reach each other. A set of sites is a bit mask over `linkedSites`. Two sites are cut
- * off from each other while all their links are down, because traffic is not routed through a third site. A
- * component outside these sites has the empty mask, so it belongs to every side of a partition.
+ * Tracks which sites can reach each other. Two sites are cut off from each other while all their links are
+ * down, because traffic is not routed through a third site. A component outside the linked sites reaches all.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { enclosingSite, linkedSites, siteOfDomain } from "../../../model/sites.ts";
+import { SiteIndex } from "../../../model/structure/site-index.ts";
 import { HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
 import type { DomainFailurePropagator } from "../failures/dependencies.ts";
 import type { DomainImpairments } from "../failures/impairments.ts";
 
-/**
- * The bit mask of all sites. While there is no network partition, all sites are on one side, which has this
- * mask.
- */
-export const ALL_SITES_MASK = -1;
-
-const WHOLE: readonly number[] = [ALL_SITES_MASK];
-
-/** Two sites, as a mask, and the fraction of the normal bandwidth that remains between them. */
+/** Two sites, and the fraction of the normal bandwidth that remains between them. */
 interface SlowPair {
-  readonly sites: number;
+  readonly ends: readonly number[];
   readonly speed: number;
 }
 
 export class SiteReachability {
+  readonly index: SiteIndex;
   /** For each host, 1 while a partition separates it from the side on which its cluster continues. */
   readonly isSevered: Uint8Array;
   private readonly context: MechanismContext;
   private readonly dependencies: DomainFailurePropagator;
   private readonly impairments: DomainImpairments;
-  private readonly ofHost: Int32Array;
-  private readonly ofDomain: Int32Array;
-  /**
-   * Maps each link to the indices of its two sites in `linkedSites` (`ends`), and to all parallel links
-   * between those sites (`links`).
-   */
-  private readonly pairs: ReadonlyMap<number, { ends: readonly number[]; links: readonly number[] }>;
-  /** For each site, the bit mask of the sites from which it is cut off. */
-  private readonly cutFrom: Int32Array;
+  /** For each linked pair of sites, the fraction of the normal bandwidth that remains. */
+  private readonly speeds: Float64Array;
+  /** The number of pairs that are cut off from each other. */
+  private readonly cuts: Int32Array;
 
   constructor(
     context: MechanismContext,
@@ -48,49 +35,34 @@ export class SiteReachability {
     this.impairments = impairments;
     this.context = context;
     this.dependencies = dependencies;
-    const { domains, hosts } = context.model;
-    const sites = linkedSites(domains);
-    const maskOf = (site: number): number => (site === NONE ? 0 : 1 << sites.indexOf(site));
-    this.ofHost = Int32Array.from(hosts, ({ requirements }) =>
-      maskOf(enclosingSite(domains, requirements, sites)),
-    );
-    this.ofDomain = Int32Array.from(domains, (_, domain) => maskOf(siteOfDomain(domains, domain, sites)));
-    const links = domains.flatMap(({ between }, link) => (between === undefined ? [] : [{ link, between }]));
-    this.pairs = new Map(
-      links.map(({ link, between }) => {
-        const parallel = links.filter((other) => other.between.every((end) => between.includes(end)));
-        return [
-          link,
-          { ends: between.map((end) => sites.indexOf(end)), links: parallel.map((each) => each.link) },
-        ];
-      }),
-    );
-    this.cutFrom = context.engine.arrays.int32(sites.length);
-    this.isSevered = context.engine.arrays.uint8(hosts.length);
+    const { model, engine } = context;
+    this.index = new SiteIndex(model);
+    this.speeds = engine.arrays.float64(this.index.pairs.length).fill(1);
+    this.cuts = engine.arrays.int32(1);
+    this.isSevered = engine.arrays.uint8(model.hosts.length);
   }
 
   get isPartitioned(): boolean {
-    // A pause of the storage asks once per instance, and V8 does not inline `some` on typed arrays.
-    for (let site = 0; site < this.cutFrom.length; site++) if (this.cutFrom[site] !== 0) return true;
-    return false;
+    return this.cuts[0] > 0;
   }
 
-  domainChanged(domain: number): void {
-    const pair = this.pairs.get(domain);
-    if (pair === undefined) return;
-    const [a, b] = pair.ends;
-    const isCut = this.speedOf(pair.links) === 0;
-    this.cutFrom[a] = isCut ? this.cutFrom[a] | (1 << b) : this.cutFrom[a] & ~(1 << b);
-    this.cutFrom[b] = isCut ? this.cutFrom[b] | (1 << a) : this.cutFrom[b] & ~(1 << a);
+  isCut(pair: number): boolean {
+    return this.speeds[pair] === 0;
   }
 
-  slowPairs(): SlowPair[] {
-    const found: SlowPair[] = [];
-    for (const { ends, links } of this.pairs.values()) {
-      const speed = this.speedOf(links);
-      if (speed > 0 && speed < 1) found.push({ sites: (1 << ends[0]) | (1 << ends[1]), speed });
-    }
-    return found;
+  /** Updates the speed of `pair` from its links, and returns whether the pair was or is slow. */
+  updateSpeed(pair: number): boolean {
+    const before = this.speeds[pair];
+    const speed = this.speedOf(this.index.pairs[pair].links);
+    this.speeds[pair] = speed;
+    this.cuts[0] += Number(speed === 0) - Number(before === 0);
+    return isSlow(before) || isSlow(speed);
+  }
+
+  slowAmong(pairs: readonly number[]): SlowPair[] {
+    return pairs
+      .filter((pair) => isSlow(this.speeds[pair]))
+      .map((pair) => ({ ends: this.index.pairs[pair].ends, speed: this.speeds[pair] }));
   }
 
   /**
@@ -106,50 +78,21 @@ export class SiteReachability {
     return fastest;
   }
 
-  /** Returns the sides of the partition: each largest set of sites that can all reach each other. */
-  sides(): readonly number[] {
-    if (!this.isPartitioned) return WHOLE;
-    const found: number[] = [];
-    // This is the Bron-Kerbosch enumeration of maximal cliques, with the first candidate as the pivot.
-    const extend = (side: number, candidates: number, excluded: number): void => {
-      if ((candidates | excluded) === 0) found.push(side);
-      if (candidates === 0) return;
-      const pivot = lowestOf(candidates);
-      let [left, done] = [candidates, excluded];
-      for (let todo = candidates & (this.cutFrom[pivot] | (1 << pivot)); todo !== 0; todo &= todo - 1) {
-        const site = lowestOf(todo);
-        const reached = ~(this.cutFrom[site] | (1 << site));
-        extend(side | (1 << site), left & reached, done & reached);
-        left &= ~(1 << site);
-        done |= 1 << site;
-      }
-    };
-    extend(0, 2 ** this.cutFrom.length - 1, 0);
-    return found;
-  }
-
-  /**
-   * Returns the site in which the host, instance or domain `part` is now, as a bit mask over `linkedSites`.
-   */
+  /** Returns the linked site in which the host, instance or domain `part` is now, or `NONE`. */
   siteOf(part: number): number {
     const { model, state, parts } = this.context;
-    if (part >= parts.firstDomain) return this.ofDomain[part - parts.firstDomain];
+    if (part >= parts.firstDomain) return this.index.ofDomain[part - parts.firstDomain];
     const host = part < parts.firstInstance ? part : state.hostOf[part - parts.firstInstance];
-    if (host === NONE) return 0;
+    if (host === NONE) return NONE;
     const { nestedIn } = model.hosts[host];
-    return nestedIn === undefined ? this.ofHost[host] : this.siteOf(parts.firstInstance + nestedIn);
+    return nestedIn === undefined ? this.index.ofHost[host] : this.siteOf(parts.firstInstance + nestedIn);
   }
 
-  isOn(side: number, part: number): boolean {
-    return side === ALL_SITES_MASK || (this.siteOf(part) & ~side) === 0;
-  }
-
-  /**
-   * Returns whether the sites `a` and `b`, given as bit masks, can reach each other. They are cut off only
-   * while all links between them are down.
-   */
+  /** Returns whether the sites `a` and `b` can reach each other. */
   reaches(a: number, b: number): boolean {
-    return a === 0 || (this.cutFrom[lowestOf(a)] & b) === 0;
+    if (a === b || !this.isPartitioned) return true;
+    const pair = this.index.pairOf(a, b);
+    return pair === NONE || !this.isCut(pair);
   }
 
   /** Returns whether the host, instance or domain `part` would be reachable if all links were up. */
@@ -168,12 +111,8 @@ export class SiteReachability {
       ? state.cutOff[part] === 0
       : this.isReachable(parts.firstInstance + nestedIn);
   }
-
-  isReachableOn(side: number, part: number): boolean {
-    return this.isOn(side, part) && this.isReachable(part);
-  }
 }
 
-function lowestOf(mask: number): number {
-  return 31 - Math.clz32(mask & -mask);
+function isSlow(speed: number): boolean {
+  return speed > 0 && speed < 1;
 }

@@ -7,6 +7,7 @@
  */
 
 import { fixed } from "../../../kernel/distributions.ts";
+import type { LinkGroup } from "../../../model/structure/link-groups.ts";
 import type { MechanismContext } from "../context.ts";
 import type { DomainFailurePropagator } from "../failures/dependencies.ts";
 import { slowHostStallPeriod } from "../storage/gray-hosts.ts";
@@ -27,6 +28,8 @@ export class SlowLinks {
   private readonly volumes: Volumes;
   private readonly dependencies: DomainFailurePropagator;
   private readonly mirrors: MirroredArrays;
+  /** The linked pairs of sites that the writes of each datastore can cross, and last all pairs. */
+  private readonly pairsOf: readonly (readonly number[])[];
   /**
    * The index of the first in a block of timers, one per datastore. Each begins or ends its datastore's next
    * stall. One extra timer at the end does the same for the storage arrays that hosts depend on directly.
@@ -45,6 +48,7 @@ export class SlowLinks {
     map: SiteReachability,
     { volumes, dependencies }: { volumes: Volumes; dependencies: DomainFailurePropagator },
     mirrors: MirroredArrays,
+    groupsOfClusters: readonly LinkGroup[],
   ) {
     this.context = context;
     this.map = map;
@@ -52,6 +56,10 @@ export class SlowLinks {
     this.dependencies = dependencies;
     this.mirrors = mirrors;
     const { model, engine } = context;
+    this.pairsOf = [
+      ...model.stores.map(({ cluster }) => groupsOfClusters[cluster].pairs),
+      [...map.index.pairs.keys()],
+    ];
     this.timer = engine.timers.block(model.stores.length + 1, (store) => this.stall(store));
     this.periodFrom = engine.arrays.float64(model.stores.length + 1).fill(-Infinity);
     this.isStalled = engine.arrays.uint8(model.hosts.length);
@@ -60,9 +68,10 @@ export class SlowLinks {
   /** Starts or stops the stalls of all datastores, because the speed of a link may have changed. */
   update(): void {
     const { queue } = this.context.engine;
-    const isAnySlow = this.map.slowPairs().length > 0;
-    for (let store = 0; store < this.periodFrom.length; store++)
+    for (const [store, pairs] of this.pairsOf.entries()) {
+      const isAnySlow = this.map.slowAmong(pairs).length > 0;
       if (isAnySlow !== queue.isPending(this.timer + store)) this.stall(store);
+    }
   }
 
   private stall(store: number): void {
@@ -71,19 +80,19 @@ export class SlowLinks {
     const datastore = model.stores.at(store);
     if (datastore?.kind === "external" || (datastore?.kind === "replicated" && datastore.replication)) return;
     const writeLoad = (datastore?.kind === "replicated" && datastore.writeLoad) || WRITE_LOAD;
-    const slow = this.map.slowPairs().filter(({ speed }) => speed < writeLoad);
+    const slow = this.map.slowAmong(this.pairsOf[store]).filter(({ speed }) => speed < writeLoad);
     const period = slowHostStallPeriod(datastore ?? { pause: fixed(0) });
     const isNewPeriod = queue.now >= this.periodFrom[store] + period;
     const from = isNewPeriod ? queue.now : this.periodFrom[store];
     this.periodFrom[store] = slow.length === 0 ? -Infinity : from;
     const stalled = slow
-      .map(({ sites, speed }) => ({ sites, until: from + period * (1 - speed / writeLoad) }))
+      .map(({ ends, speed }) => ({ ends, until: from + period * (1 - speed / writeLoad) }))
       .filter(({ until }) => until > queue.now);
     if (slow.length === 0) queue.cancel(this.timer + store);
     else queue.schedule(this.timer + store, Math.min(from + period, ...stalled.map(({ until }) => until)));
     const isCrossing = (parts: readonly number[]): boolean => {
-      const spanned = parts.reduce((sites, part) => sites | this.map.siteOf(part), 0);
-      return stalled.some(({ sites }) => (sites & spanned) === sites);
+      const spanned = parts.map((part) => this.map.siteOf(part));
+      return stalled.some(({ ends }) => ends.every((end) => spanned.includes(end)));
     };
     if (datastore === undefined) this.stallHosts(isCrossing);
     else if (datastore.kind === "mirrored") this.mirrors.hold(store, isCrossing);

@@ -72,11 +72,13 @@ export class ReplicaCatchUp {
 
   /** Returns the replicas whose durability components are on `host`. */
   protectedBy(host: number): number[] {
-    const { degraded, durableOn } = this.replicas;
-    const replicas: number[] = [];
-    for (let replica = degraded.next(0); replica !== NONE; replica = degraded.next(replica + 1))
-      if (durableOn[replica] === host) replicas.push(replica);
-    return replicas;
+    const { degraded, durableOn, sets } = this.replicas;
+    // A witness in a failure domain has a host index, but no cluster and no such components.
+    const cluster = this.context.model.hosts.at(host)?.cluster;
+    if (cluster === undefined) return [];
+    const first = sets.firstReplica[sets.firstOfCluster[cluster]];
+    const end = sets.firstReplica[sets.firstOfCluster[cluster + 1]];
+    return degraded.between(first, end).filter((replica) => durableOn[replica] === host);
   }
 
   /** Schedules the catch-up of the replicas of `set` that are reachable again but out of date. */

@@ -208,9 +208,19 @@ export class StorageReplicaRebuilds {
     }
   }
 
-  /** Retries all waiting rebuilds after a host has returned, because that host may be a suitable target. */
-  hostReturned(): void {
-    for (let set = this.nextDue(0); set !== NONE; set = this.nextDue(set + 1)) this.consider(set);
+  /**
+   * Retries the waiting rebuilds in the cluster of `host`, which has returned and may be a suitable target.
+   */
+  hostReturned(host: number): void {
+    const { cluster } = this.context.model.hosts[host];
+    const { firstOfCluster } = this.sets;
+    const end = firstOfCluster[cluster + 1];
+    for (
+      let set = this.nextDue(firstOfCluster[cluster]);
+      set !== NONE && set < end;
+      set = this.nextDue(set + 1)
+    )
+      this.consider(set);
   }
 
   /**

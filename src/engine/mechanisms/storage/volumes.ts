@@ -131,7 +131,7 @@ export class Volumes implements Mechanism {
     this.setHostReachable(host, canBeReached);
     if (canBeReached) {
       this.restores.retry();
-      this.rebuilds.hostReturned();
+      this.rebuilds.hostReturned(host);
     } else this.rebuilds.hostLost(host);
     this.rebuilds.beginQueued();
   }
@@ -175,8 +175,9 @@ export class Volumes implements Mechanism {
   setRule(store: number, rule: number): void {
     if (this.replicas.rule[store] === rule) return;
     this.replicas.rule[store] = rule;
-    for (let set = 0; set < this.sets.count; set++)
-      if (this.sets.storeIndex[set] === store && !this.restores.lost.has(set)) this.reevaluate(set);
+    const { firstOfStore } = this.sets;
+    for (let set = firstOfStore[store]; set < firstOfStore[store + 1]; set++)
+      if (!this.restores.lost.has(set)) this.reevaluate(set);
     this.rebuilds.beginQueued();
   }
 

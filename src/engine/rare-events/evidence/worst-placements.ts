@@ -139,7 +139,12 @@ export class WorstPlacementFinder {
     alike: readonly HostFailure[],
   ): Omit<WorstPlacements, "movedBy"> | undefined {
     const { members, tolerance, rules } = layer;
-    const breaches = alike.flatMap((failure) => this.breachBy(failure, layer) ?? []);
+    const { hosts, clusters } = this.placed.simulation.context.model;
+    // No move changes the effect of a failure that takes down all hosts of the cluster.
+    const partial = alike.filter(
+      (failure) => new Set(failure.hosts).size < clusters[hosts[failure.hosts[0]].cluster].hosts.length,
+    );
+    const breaches = partial.flatMap((failure) => this.breachBy(failure, layer) ?? []);
     if (breaches.length === 0) return undefined;
     const initial = this.initial.countsOf(
       group.requirement.dependency,

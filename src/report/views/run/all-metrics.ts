@@ -14,6 +14,7 @@ import { formatRareChance } from "../../../text/format/chance.ts";
 import { formatMoney, formatPercentInterval } from "../../../text/format/format.ts";
 import { formatPeriodLength } from "../../../text/format/span.ts";
 import { type Cell, groupedTable, type Section, section, table } from "../../document/document.ts";
+import { MEMBERS_LISTED_MAX } from "../copies.ts";
 import {
   availabilityAgainstSlos,
   flooredAvailability,
@@ -73,7 +74,11 @@ export function allMetricsSection({ services, sets, run }: Result, prefix = ""):
     ]),
     sets.map(({ name, services: members }) =>
       section(
-        { title: `All ${members.length} ${name} services`, fold: "always" },
+        {
+          title: `All ${members.length} ${name} services`,
+          fold: "always",
+          isPageOnly: members.length > MEMBERS_LISTED_MAX,
+        },
         table(`The ${name} services`, members, [
           ["service", (member) => member.name],
           ["SLO", serviceSloVerdictCell],

@@ -1,4 +1,5 @@
 /** How a run was made, how to repeat it, and how to open its tables. */
+
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import {
   DEFAULT_PRECISION_GOAL,
@@ -22,6 +23,7 @@ import {
   text,
 } from "../../document/document.ts";
 import type { RunReportData, ShellCommand } from "../../read/run-data.ts";
+import { firstOfLargeSets } from "../copies.ts";
 import { stoppedBeforeTargetPrecision } from "../shortfall.ts";
 import { replicationsText } from "./sentences.ts";
 
@@ -95,23 +97,27 @@ export function samplingMethodBlocks(run: RunManifest): Blocks {
       ...stoppingRule(run),
       `SHA-256 of the scenario: ${scenario.sha256}`,
     ]),
-    table("Sampling error of each service's downtime", precisions, [
-      ["service", ({ service }) => service],
+    table(
+      "Sampling error of each service's downtime",
+      firstOfLargeSets(precisions, ({ service }) => service),
       [
-        numericColumn("reached", "sampling error"),
-        ({ reached }) => (reached === null ? "no outage seen" : formatPrecision(reached)),
+        ["service", ({ label }) => label],
+        [
+          numericColumn("reached", "sampling error"),
+          ({ reached }) => (reached === null ? "no outage seen" : formatPrecision(reached)),
+        ],
+        [numericColumn("target", "sampling error"), ({ precision }) => formatPrecision(precision)],
+        [
+          numericColumn("replications needed"),
+          ({ replications, reached, precision }) => {
+            if (replications !== null) return formatCount(replications);
+            if (reached === null || reached <= precision) return "more than the maximum";
+            const needed = replicationsForPrecision(run.replications.finished, reached, precision);
+            return needed > 1e9 ? "over a billion" : formatCount(needed);
+          },
+        ],
       ],
-      [numericColumn("target", "sampling error"), ({ precision }) => formatPrecision(precision)],
-      [
-        numericColumn("replications needed"),
-        ({ replications, reached, precision }) => {
-          if (replications !== null) return formatCount(replications);
-          if (reached === null || reached <= precision) return "more than the maximum";
-          const needed = replicationsForPrecision(run.replications.finished, reached, precision);
-          return needed > 1e9 ? "over a billion" : formatCount(needed);
-        },
-      ],
-    ]),
+    ),
   ];
 }
 

@@ -136,7 +136,8 @@ export function runSummary(
     limits.budgets === Infinity && errorBudgetCausesTable(budgets, result.run),
     rootCausesTable(result, services, limits.risks),
     text(
-      closeCallErrorBudgetText(result) === undefined && metSloLine(result.services),
+      closeCallErrorBudgetText(result) === undefined &&
+        metSloLine(result.services, servicesInDisplayOrder(result)),
       ...missedOrUndecidedSloLines(services),
       hiddenSloLine(result, services),
       budgets.length > 0 && limits.budgets < Infinity && errorBudgetCausesLine(budgets[0]),

@@ -137,7 +137,12 @@ export function totalsSection(result: Result, prefix = ""): Section | undefined 
   const totals = all.filter((total) => !isRepeated(total));
   const year = (title: string, metric: keyof TotalResult["metrics"]): TableColumn<ShownTotal> => [
     numericColumn(title, "per year"),
-    (total) => yearText(total, total.metrics[metric]),
+    (total) => {
+      const downtime = total.metrics[metric];
+      return downtime && downtime.estimate > 0
+        ? formatRoughInterval(downtime, total.scale)
+        : yearText(total, downtime);
+    },
   ];
   return section(
     { id: `${prefix}totals`, title: "Totals" },

@@ -2,6 +2,7 @@
  * Reserves the memory of a platform and its storage on each host, where that memory decides whether the VMs
  * fit after a host failure.
  */
+
 import { PRODUCTION_SETUPS, platformOverhead } from "../../../catalog/production.ts";
 import { assumed, type DefaultTree } from "../../../catalog/sourced-default.ts";
 import { hostsAllowedByAffinity } from "../../../model/structure/host-roles.ts";
@@ -10,6 +11,7 @@ import { mapValues } from "../../paths.ts";
 import type { ClusterSpec } from "../../schema/clusters.ts";
 import type { HostGroupSpec } from "../../schema/hosts.ts";
 import { declaredItemCount } from "../counts.ts";
+import { serviceCountOf } from "../groups.ts";
 import type { StatedSite } from "./stated-site.ts";
 
 const MIB = 2 ** 20;
@@ -69,7 +71,7 @@ function isTight({ scenario }: StatedSite, cluster: ClusterSpec): boolean {
   const instances = Object.values(cluster.instances ?? {});
   const demand = sumBy(
     instances,
-    ({ count, memory, per }) => count * memory * (scenario.services?.[per ?? ""]?.count ?? 1),
+    ({ count, memory, per }) => count * memory * serviceCountOf(scenario, per ?? ""),
   );
   // Each host can have a remainder that is too small for a VM.
   const hosts = sumBy(groups, (group) => declaredItemCount(scenario, group));

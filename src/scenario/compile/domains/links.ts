@@ -1,9 +1,14 @@
 /** Compiles the links between sites, and the dependencies of hosts on equipment across a link. */
+
 import type { DomainRequirement } from "../../../model/domains.ts";
-import { enclosingSite, LINKED_SITES_MAX, linkedSites, siteOfDomain } from "../../../model/sites.ts";
+import type { Model } from "../../../model/model.ts";
+import { enclosingSite, LINKED_SITES_MAX, siteOfDomain } from "../../../model/sites.ts";
+import { linkGroupsOf } from "../../../model/structure/link-groups.ts";
+import { SiteIndex } from "../../../model/structure/site-index.ts";
 import type { KeyPath } from "../../paths.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
 import type { Compilation } from "../compilation.ts";
+import { MODEL_SIZE_LIMITS } from "../limits.ts";
 
 export type SitePair = readonly [number, number];
 
@@ -31,11 +36,10 @@ export function linkedLocationPairs(
   });
   if (groups.includes(undefined)) return [];
   const all = [...new Set(groups.flat() as number[])];
-  if (new Set([...linkedSites(domains), ...all]).size > LINKED_SITES_MAX) {
-    compilation.report(path, `links can join at most ${LINKED_SITES_MAX} locations; remove some`);
-    return [];
-  }
   const [from, to] = groups.length === 2 ? (groups as number[][]) : [all, all];
+  // A pair can be listed in both orders.
+  const least = (from.length * (to.length - 1)) / 2;
+  if (least > MODEL_SIZE_LIMITS.domains) compilation.limits.take("domains", least, path);
   const pairs = from.flatMap((a) =>
     to.flatMap((b): SitePair[] => (a === b ? [] : [a < b ? [a, b] : [b, a]])),
   );
@@ -83,4 +87,22 @@ export function interSiteLinkRequirements(
     const canBeCut = links.length > 0 && links.every((link) => domains[link].slowsTo === undefined);
     return !canBeCut ? [] : [{ effect, need: 1, domains: links }];
   });
+}
+
+/** Reports each cluster and quorum that a partition could split among too many sites. */
+export function checkLinkGroups(compilation: Compilation, model: Model): void {
+  if (compilation.sites.length <= LINKED_SITES_MAX || compilation.diagnostics.length > 0) return;
+  const { ofClusters, ofQuorums } = linkGroupsOf(model, new SiteIndex(model));
+  const check = ({ length }: readonly number[], what: string, path: KeyPath): void => {
+    if (length > LINKED_SITES_MAX)
+      compilation.report(
+        path,
+        `${what} spans ${length} locations with links between them, but the limit is ${LINKED_SITES_MAX}; split it, for example with "per"`,
+      );
+  };
+  for (const [i, { name }] of model.clusters.entries())
+    check(ofClusters[i].sites, "the cluster", ["clusters", name]);
+  for (const { name, oneOf = name, terms } of model.services)
+    for (const { kind, index } of terms.flatMap(({ parts }) => parts))
+      if (kind === "quorum") check(ofQuorums[index].sites, "the quorum", ["services", oneOf]);
 }

@@ -5,6 +5,7 @@ import type { FailureOwnerKind } from "../../../model/failures.ts";
 import type { HazardSpec } from "../../schema/hazards.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
+import type { Copy } from "../copies.ts";
 import { checkTriggerTakesTime } from "./triggers.ts";
 
 /** A component that can fail. */
@@ -18,26 +19,34 @@ const KINDS_TEXT = "host, host group, cluster or domain";
 /** Adds the hazards as common causes. Those that a change triggers are compiled with that change. */
 export function addHazards(compilation: Compilation): void {
   const { hazards = {}, changes = {} } = compilation.scenario;
-  for (const [name, spec] of Object.entries(hazards)) {
-    const { interval = NEVER, when, chance = 1, after, hits } = spec;
-    if (when !== undefined && Object.hasOwn(changes, when.name)) continue;
-    const path = ["hazards", name];
-    compilation.checkLifetime(path, mean(interval));
-    if (hits !== undefined)
-      compilation.report([...path, "hits"], '"another" applies only if "when" names a change');
-    const processes = exposedProcessesOf(compilation, spec);
-    const trigger = when && compilation.names.find(when, ["host", "domain"], `${KINDS_TEXT}, or change`);
-    if (when !== undefined) checkTriggerTakesTime(compilation, path, processes, after);
-    compilation.addCommonCause(path, {
-      name,
-      cause: compilation.cause(name),
-      interval,
-      processes,
-      probability: chance,
-      ...(after && { spread: after }),
-      ...(trigger && { trigger: { owner: trigger.kind as "host" | "domain", subjects: trigger.indices } }),
-    });
+  for (const [key, spec] of Object.entries(hazards)) {
+    const { when, per } = spec;
+    if (when === undefined || !Object.hasOwn(changes, when.name))
+      for (const copy of compilation.copies.of(key, per))
+        compilation.names.within(copy.place, () => addHazard(compilation, copy, spec));
+    else if (per !== undefined)
+      compilation.report(per.path, 'a hazard that a change triggers has no copies; remove "per"', true);
   }
+}
+
+function addHazard(compilation: Compilation, { name, key }: Copy, spec: HazardSpec): void {
+  const { interval = NEVER, when, chance = 1, after, hits } = spec;
+  const path = ["hazards", key];
+  compilation.checkLifetime(path, mean(interval));
+  if (hits !== undefined)
+    compilation.report([...path, "hits"], '"another" applies only if "when" names a change');
+  const processes = exposedProcessesOf(compilation, spec);
+  const trigger = when && compilation.names.find(when, ["host", "domain"], `${KINDS_TEXT}, or change`);
+  if (when !== undefined) checkTriggerTakesTime(compilation, path, processes, after);
+  compilation.addCommonCause(path, {
+    name,
+    cause: compilation.cause(key),
+    interval,
+    processes,
+    probability: chance,
+    ...(after && { spread: after }),
+    ...(trigger && { trigger: { owner: trigger.kind as "host" | "domain", subjects: trigger.indices } }),
+  });
 }
 
 /** Returns the failure processes that a hazard can start. */

@@ -78,7 +78,7 @@ export function addFailureProcesses(
       ...crashFlagFor(owner, failure),
       ...(repair === undefined
         ? resetOf(spec, resetsAfter)
-        : { repair, crew: compilation.crewOf(owner, by) }),
+        : { repair, crew: compilation.crewOf(by, { kind: owner, index: subject }) }),
       ...(owner !== "domain" && effect && effect !== "down" && { effect }),
       ...(owner !== "domain" && slow && { slow }),
       diskLoss,

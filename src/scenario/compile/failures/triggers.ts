@@ -28,17 +28,23 @@ export function addFailureTriggers(compilation: Compilation): void {
     const { when, chance, after } = trigger;
     if (Object.hasOwn(compilation.scenario.changes ?? {}, when.name)) continue;
     const serviceInstances = processes.map((process) => perService(compilation, process, when.name));
-    const found =
-      serviceInstances[0].length > 0 ? { kind: "instance", indices: [] } : resolveTrigger(compilation, when);
-    if (found === undefined) continue;
+    const byPlace = new Map<number | undefined, NameMatch | undefined>();
+    const matches = processes.map((process): NameMatch | undefined => {
+      if (serviceInstances[0].length > 0) return { kind: "instance", indices: [] };
+      const place = placeOfService(compilation, process);
+      return byPlace.getOrInsertComputed(place, () =>
+        compilation.names.within(place, () => resolveTrigger(compilation, when)),
+      );
+    });
+    if (!matches.every((match) => match !== undefined)) continue;
     if (trigger.hitsAnother)
       compilation.report([...path, "hits"], '"another" applies only if "when" names a change');
     checkTriggerTakesTime(compilation, path, processes, after);
-    const owner = found.kind as CascadeTrigger["owner"];
+    const owner = matches[0].kind as CascadeTrigger["owner"];
     const subjectsOf = processes.map((process, i) =>
       owner === "domain"
-        ? triggeringDomains(compilation, process, found.indices, path)
-        : [...found.indices, ...serviceInstances[i]],
+        ? triggeringDomains(compilation, process, matches[i].indices, path)
+        : [...matches[i].indices, ...serviceInstances[i]],
     );
     // Group the failure modes by the components that trigger them. Each group becomes one common cause, a
     // single event that can set off all of the group's failures.
@@ -58,6 +64,12 @@ export function addFailureTriggers(compilation: Compilation): void {
       });
     }
   }
+}
+
+/** Returns the location of the owner of `process`, if that is a copy of a service. */
+function placeOfService({ processes, copies }: Compilation, process: number): number | undefined {
+  const { owner, subject } = processes[process];
+  return owner === "service" ? copies.services[subject].place : undefined;
 }
 
 /** Components that trigger each other with no delay and no repair time would loop forever at one instant. */

@@ -3,7 +3,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import { COMPOSITE_DOMAIN_KIND, type DomainRequirement } from "../../../model/domains.ts";
 import type { ComponentRef, ServiceRequirement } from "../../../model/services.ts";
-import { enclosingSite, siteOfDomain } from "../../../model/sites.ts";
+import { enclosingSite, siteOfDomain, sitePairKey } from "../../../model/sites.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import type { Compilation } from "../compilation.ts";
@@ -44,8 +44,8 @@ export function addRemoteNeeds(compilation: Compilation): void {
     const [{ management, links, sites }] = same;
     const { name, hasData } = services[management];
     const reached = services.push({
-      name: `${name} from ${joined([...sites].map((site) => domains[site].name))}`,
-      oneOf: `${name} from other sites`,
+      name: `${name}-from-${[...sites].map((site) => domains[site].name).join("-and-")}`,
+      oneOf: `${name}-from-other-sites`,
       role: "internal",
       objective: Number.NaN,
       terms: [{ need: 1, parts: [{ kind: "service", index: management }] }, links],
@@ -71,7 +71,7 @@ class ServiceSites {
       for (const instance of kind === "pin" && must ? instances : [])
         this.#pins.getOrInsert(instance, []).push(allowed);
     for (const [link, { between }] of compilation.domains.entries())
-      if (between !== undefined) this.#links.getOrInsert(pairKeyOf(...between), []).push(link);
+      if (between !== undefined) this.#links.getOrInsert(sitePairKey(...between), []).push(link);
   }
 
   /** Returns the need for one of the links, unless the ends share a site or can otherwise never be cut. */
@@ -79,7 +79,7 @@ class ServiceSites {
     const { domains } = this.#compilation;
     const pairs = [...from].flatMap((a) =>
       [...to].map((b) => ({
-        links: this.#links.get(pairKeyOf(a, b)) ?? [],
+        links: this.#links.get(sitePairKey(a, b)) ?? [],
         spanned: [...(from.size > 1 ? [a] : []), ...(to.size > 1 ? [b] : [])],
       })),
     );
@@ -160,8 +160,4 @@ class ServiceSites {
     const pins = this.#pins.get(instance);
     return pins === undefined ? hosts : hosts.filter((host) => pins.every((allowed) => allowed[host] === 1));
   }
-}
-
-function pairKeyOf(a: number, b: number): string {
-  return a < b ? `${a} ${b}` : `${b} ${a}`;
 }

@@ -92,7 +92,7 @@ export function compileServiceData(
     service,
     members,
     replication: spec.replication ?? { mode: "synchronous" },
-    failover: failoverOf(compilation, spec, partsNamed),
+    failover: failoverOf(compilation, service, spec, partsNamed),
     backupEvery: every,
     restore,
   };
@@ -100,6 +100,7 @@ export function compileServiceData(
 
 function failoverOf(
   compilation: Compilation,
+  service: number,
   { failover }: ServiceSpec,
   partsNamed: ComponentLookup,
 ): FailoverSettings {
@@ -117,9 +118,11 @@ function failoverOf(
     fencing,
     ...ofManager
   } = failover;
+  const { copies } = compilation;
   const teams = Object.keys(compilation.scenario.people ?? {});
   const words = ["automatic", "people"];
-  if (![...words, ...teams].includes(by.name))
+  const crew = copies.resolve(copies.teams, by, copies.enclosing({ kind: "service", index: service }));
+  if (crew === undefined && !words.includes(by.name))
     compilation.reportUnknown(by.path, "team", by.name, [...words, ...teams]);
   const [locks, others] = [needs, promotionNeeds].map((names) =>
     names.flatMap((name) => partsNamed(name, ["service", "quorum"], "service or quorum")),
@@ -129,7 +132,7 @@ function failoverOf(
     ...ofManager,
     takes,
     isAutomatic: by.name === "automatic",
-    crew: teams.indexOf(by.name),
+    crew: crew ?? -1,
     needs: [...locks, ...others],
     locks,
     lease,

@@ -6,9 +6,10 @@ import type { ComponentRef, Service, ServiceRequirement } from "../../../model/s
 import type { ComponentReference } from "../../schema/reference.ts";
 import type { ServiceSpec } from "../../schema/services.ts";
 import type { Compilation } from "../compilation.ts";
+import type { Copy } from "../copies.ts";
 import { withSupplies } from "../domains/supplied-locations.ts";
 import { addFailureProcesses } from "../failures/processes.ts";
-import { copiesOfGroup, expandedServiceNames, groupNameForService } from "../groups.ts";
+import { copiesOfGroup, groupNameForService } from "../groups.ts";
 import { checkChainDepth } from "../limits.ts";
 import type { ComponentKind, ScenarioNameTable } from "../names.ts";
 import { groupIndicesBy } from "../positions-by.ts";
@@ -24,9 +25,7 @@ import {
 } from "./service-data.ts";
 
 /** One of the services that a scenario entry creates. An entry with a `count` creates several. */
-interface ExpandedService {
-  readonly name: string;
-  readonly key: string;
+interface ExpandedService extends Copy {
   readonly spec: ServiceSpec;
 }
 
@@ -37,15 +36,13 @@ interface DeclaredQuorum {
   readonly spec: NonNullable<ServiceSpec["quorum"]>[string];
 }
 
-function expandServices({ scenario }: Compilation): ExpandedService[] {
-  return Object.entries(scenario.services ?? {}).flatMap(([key, spec]) =>
-    expandedServiceNames(scenario, key).map((name) => ({ name, key, spec })),
-  );
+function expandServices({ scenario: { services = {} }, copies }: Compilation): ExpandedService[] {
+  return copies.services.map((service) => ({ ...service, spec: services[service.key] }));
 }
 
 /** Returns the names of all services, in the order of their indices. */
 export function serviceNames(compilation: Compilation): string[] {
-  return expandServices(compilation).map(({ name }) => name);
+  return compilation.copies.services.map(({ name }) => name);
 }
 
 /** Adds all quorums and services. Call this after the names of hosts and instances have been registered. */
@@ -60,7 +57,7 @@ export function addServices(compilation: Compilation): void {
   );
   const quorums = compileQuorums(compilation, declaredQuorums);
   const declared = expanded.map((service, index) =>
-    compileService(compilation, service, index, declaredQuorums),
+    names.within(service.place, () => compileService(compilation, service, index, declaredQuorums)),
   );
   const services = withCallsAsRequirements(
     compilation,
@@ -124,10 +121,12 @@ function compileQuorums(compilation: Compilation, declaredQuorums: readonly Decl
     const name = uses(called) === 1 ? called : isOnly ? service.name : `${service.name} ${called}`;
     const members = spec.members.flatMap(
       (reference) =>
-        names.parts(
-          scopedToService(compilation, service, reference),
-          memberKinds(names, reference),
-          MEMBER_KINDS_TEXT,
+        names.within(service.place, () =>
+          names.parts(
+            scopedToService(compilation, service, reference),
+            memberKinds(names, reference),
+            MEMBER_KINDS_TEXT,
+          ),
         )?.parts ?? [],
     );
     if (new Set(members.map(({ kind, index }) => `${kind} ${index}`)).size < members.length)
@@ -160,7 +159,7 @@ function compileService(
   const quorumTerms = declaredQuorums.flatMap(({ service }, i): ServiceRequirement[] =>
     service === current ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
   );
-  const { needs = [], quorum, primary, count, coldStandby, role } = current.spec;
+  const { needs = [], quorum, primary, coldStandby, role } = current.spec;
   const partsNamed: ComponentLookup = ({ name, path }, kinds, kindsText) =>
     names.parts(
       scopedToService(compilation, current, { names: [name], path }),
@@ -191,7 +190,7 @@ function compileService(
   return {
     name: current.name,
     ...compileObjectives(compilation, current.key, current.spec.objective),
-    ...(count !== undefined && { oneOf: current.key }),
+    ...(current.name !== current.key && { oneOf: current.key }),
     ...(coldStandby && { isStandby: true }),
     ...(role && { role }),
     ...(calls.length > 0 && { calls }),

@@ -116,12 +116,12 @@ describe("three identical tenant services on four hosts", () => {
       renderBlocksForTerminal(blocks, { colors: pc.createColors(false), width: 200 });
     const namesIn = (text: string): string[] => [...new Set(text.match(/\btenant-\w+/g))];
 
-    it("are represented by the worst one on the first screen", () => {
-      const [worst] = set.services.toSorted(
-        (a, b) => a.metrics.availability.estimate - b.metrics.availability.estimate,
-      );
+    it("are represented by a typical one on the first screen", () => {
+      const distanceOf = ({ metrics }) =>
+        Math.abs(metrics.availability.estimate - set.metrics.mean_availability.estimate);
+      const [typical] = set.services.toSorted((a, b) => distanceOf(a) - distanceOf(b));
       const summary = render(runSummary(result, ONE_SCREEN_SUMMARY_LIMITS, []));
-      expect(namesIn(summary)).toEqual([worst.name, "tenant-all", "tenant-most"]);
+      expect(namesIn(summary)).toEqual([typical.name, "tenant-all", "tenant-most"]);
       expect(summary).toContain("2 more services are listed by --full.");
     });
 
