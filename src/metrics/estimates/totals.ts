@@ -1,4 +1,5 @@
 /** Estimates the totals over services, and finds them again among the rows of metrics.arrow. */
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { asExact } from "../../statistics/qualifiers.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
@@ -48,10 +49,7 @@ function sharesByCause(
   for (const { service, weight } of members) {
     const own = attributed[service];
     for (const cause of own.byCause.codes) {
-      const shares = causes.getOrInsertComputed(
-        names[cause] ?? "unknown",
-        () => new Float64Array(replications),
-      );
+      const shares = entryIn(causes, names[cause] ?? "unknown", () => new Float64Array(replications));
       for (const [i, seconds] of own.of(own.byCause, cause).entries())
         shares[i] += (weight * seconds) / observed;
     }

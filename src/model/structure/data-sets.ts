@@ -9,6 +9,7 @@
  */
 
 import { isNever } from "../../kernel/distributions.ts";
+import { entryIn } from "../../kernel/entry-in.ts";
 import { NONE } from "../../kernel/none.ts";
 import { dataShardsOf, type ReplicatedDatastore, replicaCounts } from "../datastores.ts";
 import { type PackedLists, packLists } from "../lists.ts";
@@ -93,7 +94,7 @@ const known = new WeakMap<Model, ReplicatedDataSets>();
 
 /** Returns the data sets of all replicated datastores that hold a volume. They are cached for each model. */
 export function replicatedDataSetsOf(model: Model): ReplicatedDataSets {
-  return known.getOrInsertComputed(model, () => {
+  return entryIn(known, model, () => {
     const ofStores = model.stores.map((_, store) => dataSetsOn(model, store));
     const sets = ofStores.flat();
     const byCluster = Map.groupBy(sets, ({ store }) => store.cluster);

@@ -2,6 +2,7 @@
  * Finds the link group of each cluster, quorum and service with data: the sites among which a partition can
  * split it. A hub with many spokes thus has many small groups, which do not affect each other.
  */
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Model } from "../model.ts";
 import type { ComponentRef } from "../services.ts";
 import { namedVotersOf } from "../sites.ts";
@@ -90,7 +91,7 @@ function clustersBeneathLookup({
   const ofInstance = (instance: number): readonly number[] =>
     ofCluster(groups[instances[instance].group].cluster);
   const ofCluster = (cluster: number): readonly number[] =>
-    known.getOrInsertComputed(cluster, () => {
+    entryIn(known, cluster, () => {
       const carriers = clusters[cluster].hosts.flatMap((host) => hosts[host].nestedIn ?? []);
       return [...new Set([cluster, ...carriers.flatMap(ofInstance)])];
     });

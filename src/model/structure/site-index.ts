@@ -1,4 +1,5 @@
 /** Finds the linked site of each component, and the links between two sites. */
+import { entryIn } from "../../kernel/entry-in.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../model.ts";
 import type { ComponentRef } from "../services.ts";
@@ -36,8 +37,8 @@ export class SiteIndex {
     );
     for (const [link, { between: ends }] of domains.entries()) {
       if (ends === undefined) continue;
-      const pair = this.#pairByEnds.getOrInsertComputed(sitePairKey(...ends), () => {
-        for (const end of ends) this.#pairsAt.getOrInsert(end, []).push(this.pairs.length);
+      const pair = entryIn(this.#pairByEnds, sitePairKey(...ends), () => {
+        for (const end of ends) entryIn(this.#pairsAt, end, () => []).push(this.pairs.length);
         return this.pairs.push({ ends, links: [] }) - 1;
       });
       this.pairs[pair].links.push(link);
@@ -70,7 +71,7 @@ export class SiteIndex {
   /** Returns the linked sites that have hosts or mirrored arrays of `cluster`. */
   sitesOfCluster(cluster: number): ReadonlySet<number> {
     const { clusters, stores } = this.#model;
-    return this.#clusterSites.getOrInsertComputed(cluster, () =>
+    return entryIn(this.#clusterSites, cluster, () =>
       this.sitesOf([
         ...clusters[cluster].hosts.map((index): ComponentRef => ({ kind: "host", index })),
         ...stores

@@ -1,5 +1,6 @@
 /** Finds the location of each copy that `per` makes, and what is nearest to it. */
 
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Domain } from "../../model/domains.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { Instance, InstanceGroup } from "../../model/instances.ts";
@@ -102,7 +103,7 @@ export class Copies {
   enclosing(part: ComponentRef): ReadonlySet<number> {
     const isFinal = this.#site.domainsWithin !== undefined;
     const find = (): ReadonlySet<number> => new Set(this.#domainsAround(part));
-    return isFinal ? this.#enclosing.getOrInsertComputed(`${part.kind} ${part.index}`, find) : find();
+    return isFinal ? entryIn(this.#enclosing, `${part.kind} ${part.index}`, find) : find();
   }
 
   /** Returns the domains that contain `place`, nearest first, beginning with itself. */

@@ -3,6 +3,7 @@
  * `name` if that is unique. A numbered name also matches with a space or without leading zeros (`rack 2`,
  * `esx-3`). A prefix such as `domains/` selects one kind of component, if several kinds share a name.
  */
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { ComponentRef } from "../../model/services.ts";
 import type { KeyPath } from "../paths.ts";
 import type { ComponentReference, NameAtPath } from "../schema/reference.ts";
@@ -129,7 +130,7 @@ export class ScenarioNameTable {
 
   #put(name: string, found: NameMatch): void {
     const key = normalizeName(name);
-    const existing = this.#matches.getOrInsert(key, []);
+    const existing = entryIn(this.#matches, key, () => []);
     if (!existing.some((other) => isSame(other, found))) existing.push(found);
   }
 

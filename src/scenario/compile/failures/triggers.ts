@@ -2,7 +2,9 @@
  * Compiles cascading failures, in which one failure triggers another, as in `{chance: 10%, when: feed, after:
  * 5m}`.
  */
+
 import { type Distribution, mean } from "../../../kernel/distributions.ts";
+import { entryIn } from "../../../kernel/entry-in.ts";
 import type { CascadeTrigger } from "../../../model/common-causes.ts";
 import type { KeyPath } from "../../paths.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
@@ -32,7 +34,7 @@ export function addFailureTriggers(compilation: Compilation): void {
     const matches = processes.map((process): NameMatch | undefined => {
       if (serviceInstances[0].length > 0) return { kind: "instance", indices: [] };
       const place = placeOfService(compilation, process);
-      return byPlace.getOrInsertComputed(place, () =>
+      return entryIn(byPlace, place, () =>
         compilation.names.within(place, () => resolveTrigger(compilation, when)),
       );
     });

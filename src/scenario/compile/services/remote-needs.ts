@@ -1,5 +1,6 @@
 /** Makes services and clusters depend on the links to the services that they need at other sites. */
 
+import { entryIn } from "../../../kernel/entry-in.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { COMPOSITE_DOMAIN_KIND, type DomainRequirement } from "../../../model/domains.ts";
 import type { ComponentRef, ServiceRequirement } from "../../../model/services.ts";
@@ -69,9 +70,9 @@ class ServiceSites {
     this.#compilation = compilation;
     for (const { kind, must, instances, allowed } of compilation.rules)
       for (const instance of kind === "pin" && must ? instances : [])
-        this.#pins.getOrInsert(instance, []).push(allowed);
+        entryIn(this.#pins, instance, () => []).push(allowed);
     for (const [link, { between }] of compilation.domains.entries())
-      if (between !== undefined) this.#links.getOrInsert(sitePairKey(...between), []).push(link);
+      if (between !== undefined) entryIn(this.#links, sitePairKey(...between), () => []).push(link);
   }
 
   /** Returns the need for one of the links, unless the ends share a site or can otherwise never be cut. */
@@ -99,7 +100,7 @@ class ServiceSites {
     if (ends.length === 0) return link;
     const { domains, domainSpecs } = this.#compilation;
     const name = `${domains[link].name} to ${joined(ends.map((end) => domains[end].name))}`;
-    return this.#routes.getOrInsertComputed(name, () => {
+    return entryIn(this.#routes, name, () => {
       const supplied = ends.map((index) => withSupplies(this.#compilation, { kind: "domain", index }).index);
       const requirements = [link, ...supplied].map(
         (domain): DomainRequirement => ({ effect: "down", need: 1, domains: [domain] }),
