@@ -113,7 +113,7 @@ test("a total leaves out the services that only some designs have, and lists the
   const { points } = await jsonOf(`sweep ui.yaml --variant baseline,moved ${PLAIN}`);
   for (const { cost_in_all } of points) expect(cost_in_all).toBeCloseTo(124_000, -1);
   const screen = await screenOf(`compare ui.yaml ${PLAIN}2`);
-  expect(screen).toMatch(/ui 124 kEUR 124(\.0+)? kEUR/);
+  expect(screen).toMatch(/kEUR over 1 year design cost outage cost total .* ui 124 0 124 \(/);
   expect(screen).toMatch(
     /Only some designs have ui, so the total costs leave out those outages\. They cost most in ui, at [1-9]/,
   );

@@ -110,7 +110,9 @@ clusters: {c: {platform: plain, hosts: {h: {failures: {crash: {mtbf: 2y, repair:
 services: {shop: {needs: h, downtime: 10 kEUR/h}, books: {needs: h, downtime: 4 kEUR/h}}`;
   writeFileSync(inFolder("site.yaml"), text);
   const screen = unwrapped((await quorate(["run", "site.yaml", "-q", "-o", "out"], inFolder())).stdout);
-  expect(screen).toContain("No SLO is set, and outages cost 21 kEUR a year.");
+  expect(screen).toContain("No SLO is set, and outages cost 21.0 kEUR a year.");
+  // One crash costs 42 kEUR, and one year in 11 has two or more.
+  expect(screen).toContain("A bad year costs 42 kEUR (p90)");
   expect(screen).toMatch(/crash shop 2 y 3 h 90 min 15 kEUR 21 kEUR/);
   expect(screen).not.toContain('"+"');
 });

@@ -44,7 +44,7 @@ test("run prints one screen with the cost, the root causes by cost and the singl
   const text = await printed("run", SITE, "-n", "20");
   expect(text.split("\n").length).toBeLessThan(23);
   expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
-  expect(text).toContain("\nThe SLO is met; outages cost 15 kEUR a year.\n");
+  expect(text).toMatch(/^The SLO is met; outages cost 15\.0 kEUR \(14\.\d … 15\.\d\) a year\.$/m);
   expect(unwrapped(text)).toMatch(
     /room outage shop 5 y 5 h 60 min (9.9|10) kEUR 11 kEUR host disk books 2 y 8 h 4 h 4.0 kEUR/,
   );

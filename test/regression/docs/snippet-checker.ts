@@ -2,6 +2,7 @@
  * Validates a piece of scenario syntax, such as `spread: rack` or `{median: 1h, p95: 8h}`, with the real
  * loader and compiler. A fragment is valid if they accept it at some place in a small scenario.
  */
+import { readFileSync } from "node:fs";
 import { parse, YAMLError } from "yaml";
 import { MACHINE_PLATFORM_NAMES } from "../../../src/catalog/platforms/index.ts";
 import {
@@ -27,6 +28,7 @@ services: {kubernetes-api: {quorum: {etcd: control-plane}}, capacity: {needs: wo
 
 /** The files that snippets may name. */
 const FILES = {
+  "fleet.yaml": readFileSync("scenarios/fleet.yaml", "utf8"),
   "estate.yaml": JSON.stringify(BASE),
   "outages.csv": "host,start,end\nesx-03,2025-03-01,2025-03-02\nesx-03,2026-04-01,2026-04-02\n",
 };
