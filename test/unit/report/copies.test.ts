@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { firstOfLargeSets, withCopiesMerged } from "../../../src/report/views/copies.ts";
+import { parameterNames } from "../../../src/report/views/sweep/names.ts";
 
 const warning = (n, text = "is lost") => ({
   code: "single-point-of-failure",
@@ -20,4 +21,15 @@ test("a large set keeps one row, and a small one all", () => {
   const set = (name, length) => Array.from({ length }, (_, i) => ({ name: `${name}-${i + 1}` }));
   const rows = firstOfLargeSets([...set("store", 40), ...set("db", 2)], ({ name }) => name);
   expect(rows.map(({ label }) => label)).toEqual(["store-1 (first of 40)", "db-1", "db-2"]);
+});
+
+test("a parameter that joins many paths is named by the first", () => {
+  const joining = (letters) => ({
+    name: letters,
+    paths: [...letters].map((each) => `domains.${each}.count`),
+  });
+  expect(parameterNames({ run: { parameters: [joining("abcdef"), joining("gh")] } })).toEqual([
+    "a.count (and 5 more)",
+    "g.count + h.count",
+  ]);
 });

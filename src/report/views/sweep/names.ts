@@ -15,7 +15,15 @@ export function parameterNames({
 }: {
   readonly run: { readonly parameters: Parameters<typeof namesOfParameters>[0] };
 }): string[] {
-  return namesOfParameters(run.parameters);
+  const whole = namesOfParameters(run.parameters);
+  return pathNamesOfParameters(run.parameters).map((names, i) => abridged(names) ?? whole[i]);
+}
+
+/** The most joined paths that a name lists. */
+const JOINED_MAX = 3;
+
+function abridged(names: readonly string[]): string | undefined {
+  return names.length > JOINED_MAX ? `${names[0]} (and ${names.length - 1} more)` : undefined;
 }
 
 /**
@@ -95,7 +103,9 @@ export function choiceName(data: SweepReportData, { number, values }: DesignResu
     const varies = data.designs.some((other) => other.values[i] !== values[i]);
     const isChosen = varies && !conditions.includes(i) && !(hasScenario && i === 0);
     const parts = linkedValuesOf(data, i, values[i]);
-    return isChosen ? names.map((name, path) => `${name}=${parts[path] ?? parts[0]}`) : [];
+    if (!isChosen) return [];
+    const common = new Set(parts).size === 1 ? abridged(names) : undefined;
+    return common ? `${common}=${parts[0]}` : names.map((name, path) => `${name}=${parts[path] ?? parts[0]}`);
   });
   return (
     [hasScenario && scenarioPhrase(data, values[0]), joined(settings)].filter(Boolean).join(" with ") ||
