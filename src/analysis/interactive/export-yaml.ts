@@ -4,6 +4,7 @@ import { Document, visit } from "yaml";
 import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
+import { writtenEntriesOf } from "../../scenario/load/load.ts";
 import { withOutageLogFiles } from "../../scenario/schema/script.ts";
 import { type InjectedFault, scriptEntriesOf } from "./injected-faults.ts";
 
@@ -19,13 +20,14 @@ export interface ExportedYaml {
 
 /** Returns the scenario as YAML, with the injected `faults` added to its script. The script comes first. */
 export function exportYaml(
-  { written, scenario, files, records }: ResolvedScenario,
+  resolved: ResolvedScenario,
   model: Model,
   faults: readonly InjectedFault[],
 ): ExportedYaml {
+  const { scenario, files, records } = resolved;
   // A script would turn a scenario without random failures into a drill, which begins new.
   const start = model.start.state === "settled" && !hasRandomFaults(model) && { initialState: "settled" };
-  const { script: own, ...rest } = written;
+  const { script: own, ...rest } = writtenEntriesOf(resolved);
   // A browser saves all files to one folder.
   const logs = records.map(({ spec: { file } }) => ({
     name: file.replace(/^.*[\\/]/, ""),

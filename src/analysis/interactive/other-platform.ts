@@ -4,6 +4,7 @@ import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import type { Model } from "../../model/model.ts";
 import type { ReloadableScenario } from "../../model/uncertainty/uncertain-parameters.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
+import { writtenEntriesOf } from "../../scenario/load/load.ts";
 import { TRANSLATE_KEY } from "../../scenario/translation/translate.ts";
 
 /** Returns the platform of the first cluster with VMs on physical hosts, and those to compare it with. */
@@ -21,10 +22,10 @@ export function platformChoicesOf({ clusters, hosts }: Model): { platform?: stri
 }
 
 /** Translates the scenario with its variant and edits, which may not suit `platform` as they are. */
-export function translatedTo(platform: string, { asWritten, written }: ResolvedScenario): ReloadableScenario {
+export function translatedTo(platform: string, resolved: ResolvedScenario): ReloadableScenario {
   return {
-    ...asWritten,
-    text: JSON.stringify(written),
+    ...resolved.asWritten,
+    text: JSON.stringify(writtenEntriesOf(resolved)),
     variant: undefined,
     overrides: { [TRANSLATE_KEY]: platform },
   };

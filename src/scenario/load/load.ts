@@ -185,6 +185,11 @@ export function readWithPatch(
   return { ...readScenario({ ...current, overrides: patch }), variants, runDefaults };
 }
 
+/** Returns `written` in a form that can be read again, with no copy of a cluster written out. */
+export function writtenEntriesOf({ copies, overridable, written }: ResolvedScenario): RawMap {
+  return copies === undefined ? written : overridable.written;
+}
+
 /** Reads a scenario or one of its variants. Throws a ScenarioError that lists all problems found. */
 export function readScenario(
   scenarioText: ReloadableScenario,
