@@ -12,7 +12,7 @@ const { mtbf, afr, fit, lifetime } = FAILURE_MODE_KEYS;
 const keys = map({
   per: optional(
     nameAtPathType,
-    "creates an independent hazard in each location, which fails the nearest components",
+    "creates an independent hazard in each location, which fails only what is there",
   ),
   mtbf: { ...mtbf, meaning: "mean time between events" },
   afr: { ...afr, meaning: "probability of an event within a year" },

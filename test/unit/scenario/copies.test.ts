@@ -79,6 +79,16 @@ test("the copies of a service are a set, and those of a hazard are one root caus
   expect(causes.filter((cause) => cause.startsWith("storm"))).toEqual(["storm"]);
 });
 
+test("a copy of a hazard fails nothing outside its location", () => {
+  const text = WITH_PER.replace(
+    "mains: {kind: feed, per: shop,",
+    "mains: {kind: feed, count: 2, in: region-1,",
+  );
+  expect(
+    modelFor(text, {}).commonCauses.flatMap(({ name }) => (name.startsWith("storm") ? name : [])),
+  ).toEqual(["storm-1"]);
+});
+
 test("one override changes all copies", () => {
   const overrides = { "clusters.edge.instances.vm": 3 };
   const { clusters } = compile(parseScenario(WITH_PER, "fleet.yaml", overrides));
@@ -136,6 +146,7 @@ describe("an error in an entry is reported once, at the entry", () => {
     ["{count: 2, needs", "{per: region, needs", /the hosts of a cluster with "per" cannot have it too/],
     ["edge-1, 50%", "edge-1 + store, 50%", /a stage has one kind of target/],
     ["50% of edge", "50% of edge + 50% of apps", /a stage has one amount/],
+    ["storm: {per: region", "storm: {per: hub", /nothing that the hazard fails is in any hub/],
     ["edge-1, 50%", "vm, 50%", /a stage of instances holds one group of one cluster/],
     ["storm: {per: region, mtbf: 2y", "storm: {per: region, when: upgrade", /has no copies/],
   ])("%s becomes %s", (written, wrong, message) => {

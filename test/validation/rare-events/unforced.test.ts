@@ -55,6 +55,13 @@ const SOURCES = {
     ),
     0.01,
   ],
+  per: [
+    hazard("mtbf: 100y, per: room", "domains: {room: {count: 2, failures: none}}").replace(
+      "count: 1,",
+      "count: 1, in: room-1,",
+    ),
+    0.01,
+  ],
   mode: [hazard("when: feed, chance: 0.1%, after: 1m", FEED), 0.001],
 } as const;
 

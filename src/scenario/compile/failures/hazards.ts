@@ -21,21 +21,35 @@ export function addHazards(compilation: Compilation): void {
   const { hazards = {}, changes = {} } = compilation.scenario;
   for (const [key, spec] of Object.entries(hazards)) {
     const { when, per } = spec;
-    if (when === undefined || !Object.hasOwn(changes, when.name))
-      for (const copy of compilation.copies.of(key, per))
-        compilation.names.within(copy.place, () => addHazard(compilation, copy, spec));
-    else if (per !== undefined)
-      compilation.report(per.path, 'a hazard that a change triggers has no copies; remove "per"', true);
+    if (when !== undefined && Object.hasOwn(changes, when.name)) {
+      if (per !== undefined)
+        compilation.report(per.path, 'a hazard that a change triggers has no copies; remove "per"', true);
+      continue;
+    }
+    const before = compilation.commonCauses.length;
+    for (const copy of compilation.copies.of(key, per))
+      compilation.names.within(copy.place, () => addHazard(compilation, copy, spec));
+    if (
+      per !== undefined &&
+      compilation.commonCauses.length === before &&
+      compilation.diagnostics.length === 0
+    )
+      compilation.report(per.path, `nothing that the hazard fails is in any ${per.name}; remove "per"`);
   }
 }
 
-function addHazard(compilation: Compilation, { name, key }: Copy, spec: HazardSpec): void {
+function addHazard(compilation: Compilation, { name, key, place }: Copy, spec: HazardSpec): void {
   const { interval = NEVER, when, chance = 1, after, hits } = spec;
   const path = ["hazards", key];
   compilation.checkLifetime(path, mean(interval));
   if (hits !== undefined)
     compilation.report([...path, "hits"], '"another" applies only if "when" names a change');
-  const processes = exposedProcessesOf(compilation, spec);
+  const isInside = (process: number): boolean => {
+    const { owner: kind, subject: index } = compilation.processes[process];
+    return place === undefined || compilation.copies.enclosing({ kind, index }).has(place);
+  };
+  const processes = exposedProcessesOf(compilation, spec).filter(isInside);
+  if (place !== undefined && processes.length === 0) return;
   const trigger = when && compilation.names.find(when, ["host", "domain"], `${KINDS_TEXT}, or change`);
   if (when !== undefined) checkTriggerTakesTime(compilation, path, processes, after);
   compilation.addCommonCause(path, {
