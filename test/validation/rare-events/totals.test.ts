@@ -56,14 +56,15 @@ services:
 `;
 
 test.each([
-  ["nested branches", NESTED, 40_000],
+  ["nested branches", NESTED, 100_000, 1000],
   [
     "unequal sectors",
     stores({ isDivided: true, rates: [40, 10, 4, 1, 0.2, 0.1], prices: [1, 1, 2, 3, 9, 20] }),
     6000,
+    100,
   ],
-])("the bad years agree with plain runs under %s", async (_name, text, replications) => {
-  const [forced] = (await runModel(text, { replications: 100 })).totals;
+])("the bad years agree with plain runs under %s", async (_name, text, replications, forcedCount) => {
+  const [forced] = (await runModel(text, { replications: forcedCount })).totals;
   const [plain] = (await runModel(text, { method: "plain", replications })).totals;
   for (const metric of ["per_year", "worst_year_in_10", "worst_year_in_100"]) {
     const [own, other] = [forced, plain].map(({ metrics }) => metrics[`total_downtime_${metric}`]);
@@ -71,6 +72,14 @@ test.each([
     expect(own.upper, metric).toBeGreaterThan(other.lower);
     expect(own.upper - own.lower, metric).toBeLessThan(0.2 * own.estimate);
   }
+});
+
+test("the mean under nested branches is exact", async () => {
+  const [total] = (await runModel(NESTED, { replications: 1000 })).totals;
+  const feed = 2 / 62;
+  const each = 8760 * (1 - (1 - feed ** 2) * (8760 / 8763));
+  const exact = (3 * (4 * each + 0.01 * 8760 * feed)) / 4.01;
+  expect(hoursOf(total, "per_year") / exact).toBeCloseTo(1, 2);
 });
 
 test("a set stops once its total is precise, although its members are not", async () => {
