@@ -16,6 +16,7 @@ test.each([
   ["chance", 1, 8, "forced"],
   ["fail", 1, 8, "forced"],
   ["in", 2, 200, "plain"],
+  ["per", 1, 8, "forced"],
   ["mode", 1, 200, "forced"],
   ["acrossGroups", 1, 8, "plain"],
   ["alpha", 2, 200, "plain"],

@@ -141,6 +141,7 @@ export const KINDS = {
   },
   fail: hazard("mtbf: 2y"),
   in: { ...hazard("mtbf: 2y, in: room"), domains: "room: {failures: none}", place: "in: room," },
+  per: { ...hazard("mtbf: 2y, per: room"), domains: "room: {failures: none}", place: "in: room," },
   mode: { ...hazard("when: chiller"), domains: CHILLER },
   when: {
     mode: struck("chance: HIT, when: chiller"),
