@@ -1,4 +1,5 @@
 # yaml-language-server: $schema=schema.json
+#
 # Forty stores share one vCenter and one pipeline of upgrades. A small store has two vSAN hosts with a witness
 # in the hub. A large store has three Harvester hosts and a UPS. All rates and prices are assumptions.
 # Answer (95 % intervals of quorate run):

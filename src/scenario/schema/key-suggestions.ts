@@ -90,9 +90,6 @@ const NOTES: Readonly<Record<string, readonly string[]>> = {
   "a link between sites is a domain: add `domains: {link: {between: site}}`": ["between", "connects"],
   "array controllers are domains: add `domains: {controller: 2}`, and set `needs: 1 of controller` on the array":
     ["controllers", "controller"],
-  "for identical services, add `services: {tenant: {count: 3}}`, and set `per: tenant` on their instances": [
-    "per",
-  ],
 };
 
 /**

@@ -102,7 +102,7 @@ test.each([
 });
 
 ciTest.each(["vsphere", "openshift", "openstack", "proxmox"])(
-  "only small or late hosts keep a bundled scenario off %s",
+  "only copies, or small or late hosts, keep a bundled scenario off %s",
   (translate) => {
     const refusals = readdirSync("scenarios")
       .filter((file) => file.endsWith(".yaml"))
@@ -112,7 +112,9 @@ ciTest.each(["vsphere", "openshift", "openstack", "proxmox"])(
           if (!/^name:/m.test(text)) compile(parseScenario(text, `scenarios/${file}`, { translate }));
           return [];
         } catch ({ message }) {
-          return /no cluster runs VMs|cluster has only|no NUMA node|joins later/.test(message)
+          return /no cluster runs VMs|cluster has only|no NUMA node|joins later|does not support copies/.test(
+            message,
+          )
             ? []
             : message.split("\n")[0];
         }

@@ -214,7 +214,11 @@ export const ERRORS: readonly Advice[] = [
   ["PROD.hosts: 4"],
   [
     "clusters.edge: {count: 2, platform: plain, hosts: {h: 1}}",
-    "clusters.edge: null, clusters.«edge-1: &edge {platform: plain, hosts: {h: 1}}», clusters.«edge-2: {<<: *edge}»",
+    "clusters.edge.count: null, domains.«site: 3», clusters.edge.«per: site»",
+  ],
+  [
+    "people.tech: {per: rack}, FAILURES.crash.by: tech, ESX.in: null",
+    "FAILURES.crash.by: «tech-1», ESX.in: rack",
   ],
   ["domains.thing: {}", "domains.thing: «{kind: switch}»"],
   [
@@ -342,10 +346,6 @@ export const ERRORS: readonly Advice[] = [
   ],
   ["domains.link: {connects: [a, b]}", "domains.site: 2, domains.«link: {between: site}»"],
   ["domains.array-b.controllers: 2", "domains.«controller: 2», domains.array-b: {«needs: 1 of controller»}"],
-  [
-    "services.shop.per: tenant",
-    "services.shop.per: null, services.«tenant: {count: 3}», services.tenant.needs: app, WEB.«per: tenant», services.shop.needs: api",
-  ],
 ];
 
 /** The cases for warnings. Each correction must be valid, and must also remove the warning. */
