@@ -28,7 +28,7 @@ export function nearestMatches(copies: Copies, matches: readonly NameMatch[], pl
 }
 
 /** Merges the matches that differ only in the copy of a cluster. */
-export function withCopiesMerged(matches: readonly NameMatch[]): readonly NameMatch[] {
+export function withMatchesOfCopiesMerged(matches: readonly NameMatch[]): readonly NameMatch[] {
   if (matches.length < 2) return matches;
   const groups = Map.groupBy(matches, ({ kind, entry }, i) => (entry === undefined ? i : `${kind} ${entry}`));
   return [...groups.values()].map((same) => {

@@ -9,7 +9,7 @@ import type { KeyPath } from "../paths.ts";
 import type { ComponentReference, NameAtPath } from "../schema/reference.ts";
 import { isPlainVmSelector, type ListedVm, vmSelector } from "../schema/vms.ts";
 import type { Copies } from "./copies.ts";
-import { type NameMatch, nearestMatches, withCopiesMerged } from "./copy-matches.ts";
+import { type NameMatch, nearestMatches, withMatchesOfCopiesMerged } from "./copy-matches.ts";
 import type { ModelSizeLimiter } from "./limits.ts";
 import type { NameSuggestionCandidates } from "./name-suggestions.ts";
 
@@ -264,7 +264,7 @@ export class ScenarioNameTable {
   #lookUp(name: string, kinds: readonly ComponentKind[]): readonly NameMatch[] {
     const matches = this.#allMatches(name, kinds);
     const place = this.#place;
-    return withCopiesMerged(
+    return withMatchesOfCopiesMerged(
       place === undefined ? matches : nearestMatches(this.#reporter.copies, matches, place),
     );
   }

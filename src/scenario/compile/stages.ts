@@ -1,12 +1,16 @@
 /**
  * Compiles the key `to` of a planned change into rollout stages: batches of targets that are changed in turn.
  */
+
 import type { RolloutStage } from "../../model/changes.ts";
 import type { FailureOwnerKind } from "../../model/failures.ts";
 import type { ChangeSpec } from "../schema/changes.ts";
 import type { ComponentReference, NameAtPath } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import { instanceGroupsOf } from "./groups.ts";
+import type { NameMatch } from "./names.ts";
+
+const TARGET_KINDS: readonly FailureOwnerKind[] = ["host", "instance", "domain", "service"];
 
 /**
  * Returns the rollout stages of a change. A target belongs only to the first stage that names it, so
@@ -80,8 +84,11 @@ function targetsOf(
 ): RolloutStage[] {
   const { names, hosts, copies } = compilation;
   const isHost = names.has(name.name, ["host"]);
-  const kinds: FailureOwnerKind[] = isHost ? ["host"] : ["host", "instance", "domain", "service"];
-  const found = names.find(name, kinds, "cluster, host, instance, domain or service");
+  const kinds: readonly FailureOwnerKind[] = isHost ? ["host"] : TARGET_KINDS;
+  const others = reference.names.filter((other) => other !== name.name && names.has(other, TARGET_KINDS));
+  const suits = ({ kind }: NameMatch): boolean =>
+    others.every((other) => kind !== "instance" && names.has(other, [kind]));
+  const found = names.find(name, kinds, "cluster, host, instance, domain or service", { reference, suits });
   if (found === undefined) return [];
   const countsCopies =
     isHost && found.entry !== undefined && copies.entryOfCluster(name.name.split("/")[0]) === undefined;

@@ -37,7 +37,7 @@ interface ShownTotal extends TotalResult {
 }
 
 function asDowntime(total: TotalResult): ShownTotal[] {
-  const label = `downtime of all ${formatCount(total.metrics.total_services.estimate)} of ${total.name}`;
+  const label = `downtime of all ${formatCount(total.metrics.total_services.estimate)} ${total.name} services`;
   return total.name === PRICED_SERVICES ? [] : [{ ...total, label, scale: HOURS }];
 }
 
@@ -89,7 +89,7 @@ export function totalSentence(result: Result): string | undefined {
   if (name === PRICED_SERVICES) return years.length > 0 ? `A bad year costs ${bad}.` : undefined;
   const mean = totalText(result, total, metrics.total_downtime_per_year);
   const count = formatCount(metrics.total_services.estimate);
-  return `In all, the ${count} of ${name} are down for ${mean} a year${bad && `, and in a bad year for ${bad}`}.`;
+  return `In all, the ${count} ${name} services are down for ${mean} a year${bad && `, and in a bad year for ${bad}`}.`;
 }
 
 /**
