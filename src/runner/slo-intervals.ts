@@ -52,9 +52,6 @@ function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizin
       values,
     );
   };
-  const widthOf = (interval: RunSizingEstimate): number =>
-    (relativeHalfWidthOf(interval) ?? Infinity) /
-    precisionNeededBy(interval, DEFAULT_PRECISION_GOAL.precision);
   const totals = unavailabilitiesWithSamplingError(accumulator, confidence);
   const widened = accumulator.uncertainty.isNone
     ? totals
@@ -110,7 +107,7 @@ function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizin
     if (losses !== undefined) chances.push({ ...chanceOf(losses.any), figure: "the chance of a data loss" });
     intervals.push(...chances.filter(({ estimate }) => estimate > 0), ...priced);
     if (intervals.length === 0) return { ...total, exemption };
-    return intervals.reduce((widest, interval) => (widthOf(interval) > widthOf(widest) ? interval : widest));
+    return intervals.reduce(widerOf);
   });
   // A total takes the place of the members of a set that have no SLO. Any other member must satisfy both.
   for (const { total } of accumulator.totals.toReversed()) {
@@ -124,11 +121,27 @@ function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizin
         total.name !== PRICED_SERVICES &&
         !hasObjective(accumulator.model.services[service]) &&
         accumulator.services[service].losses === undefined;
-      if (isLeftToTotal || (!own.exemption && widthOf(interval) > widthOf(own)))
-        ofServices[service] = interval;
+      if (isLeftToTotal) ofServices[service] = interval;
+      else if (!own.exemption) ofServices[service] = widerOf(own, interval);
     }
   }
   return ofServices;
+}
+
+/** Returns the half-width of `interval` as a multiple of the half-width that the default goal allows. */
+function widthOf(interval: RunSizingEstimate): number {
+  return (
+    (relativeHalfWidthOf(interval) ?? Infinity) /
+    precisionNeededBy(interval, DEFAULT_PRECISION_GOAL.precision)
+  );
+}
+
+/** Returns the less precise estimate. The run may leave it to the account only if the other needs no more. */
+export function widerOf(first: RunSizingEstimate, second: RunSizingEstimate): RunSizingEstimate {
+  const [wider, other] = widthOf(second) > widthOf(first) ? [second, first] : [first, second];
+  if (other.isOnlyBounded || widthOf(other) <= 1) return wider;
+  const { isOnlyBounded: _, ...pursued } = wider;
+  return pursued;
 }
 
 /** Returns the mean unavailability of the members of `total`, with its sampling error. */

@@ -13,7 +13,7 @@ export const STORED_FORMAT = 19;
  * scenario and seed, and update the stored answers (docs/contributing/testing.md). Replications from
  * different engine versions are never mixed.
  */
-export const ENGINE_VERSION = 205;
+export const ENGINE_VERSION = 206;
 
 /** The last engine version whose replications always began new and healthy. */
 const LAST_ENGINE_STARTING_NEW = 137;

@@ -1,8 +1,11 @@
 /** Tests how a run with costly replications sizes its plan, grows and stops. */
+
 import { describe, expect, test } from "vitest";
 import { planSizedToPrecision } from "../../../src/runner/pool/sizing-round.ts";
 import { DEFAULT_PRECISION_GOAL, precisionWarnings } from "../../../src/runner/precision.ts";
+import { leastReplicationsFor } from "../../../src/runner/sizing/first-needs.ts";
 import { extendForPrecision } from "../../../src/runner/sizing/size-for-precision.ts";
+import { widerOf } from "../../../src/runner/slo-intervals.ts";
 import { modelFor } from "../../support/simulate.ts";
 
 describe("the sizing round", () => {
@@ -69,6 +72,25 @@ describe("a costly run of 20 replications, which can afford 60", () => {
     ["leaves a wider bound to the account", true, within(0.16, bounded), 20],
   ])("%s", (_, isCostly, interval, expected) => {
     expect(extendForPrecision(sizeOf(isCostly), [interval]).replications).toBe(expected);
+  });
+
+  test.each([
+    ["imprecise", within(0.1), 30],
+    ["precise", within(0.04), 20],
+    ["only bounded too", within(0.3, bounded), 20],
+  ])("has a hopeless bound, and a second estimate that is %s", (_, second, expected) => {
+    const bound = within(0.5, bounded);
+    for (const wider of [widerOf(bound, second), widerOf(second, bound)])
+      expect(extendForPrecision(sizeOf(true), [wider]).replications).toBe(expected);
+  });
+
+  test.each([
+    ["samples the unlucky placements that it can afford", 60, 1e9, 60],
+    ["leaves rarer placements to the account", 61, 1e9, 0],
+    ["would pursue them if it were cheap", 61, 1, 61],
+  ])("%s", (_, count, events, expected) => {
+    const sampling = { runner: {}, events, leastReplications: [count] };
+    expect(leastReplicationsFor(sizeOf(true).goal, { services: [{ name: "api" }] }, sampling)).toBe(expected);
   });
 
   test("says that it stopped at its limit only if it did", () => {

@@ -99,6 +99,14 @@ describe("two of three among 60 hosts, beside frequent glitches", () => {
     expect(smallSampleWarnings(run)).toEqual([]);
   });
 
+  test.each([
+    ["may", "99.997%", true],
+    ["may not", "99.9999%", undefined],
+  ])("a costly run %s leave the bound to the account under an SLO of %s", (_, objective, expected) => {
+    const run = blindRun(modelFor(text.replace("99.999%", objective), {}));
+    expect(runSizingEstimates(run, DEFAULT_PRECISION_GOAL, 0.95)[0].isOnlyBounded).toBe(expected);
+  });
+
   test("a plan samples the overlap as often as predicted", () => {
     const sparse = {
       ...plan,
