@@ -462,7 +462,8 @@ function hostOf(row: SheetRowReader<"vHost">): InventoryHost {
         : 1 + Number(isCellSet(row.text("hyperthreading"))),
     memory,
     usedMemory: memory && memoryShare > 0 ? memory * Math.min(1, memoryShare) : undefined,
-    busy: cores && usage !== undefined ? (cores * usage) / 100 : undefined,
+    // With turbo frequencies, a host can report more than 100 %, which it has delivered and not lacked.
+    busy: cores && usage !== undefined ? (cores * Math.min(usage, 100)) / 100 : undefined,
     vcpus: row.number("vcpus"),
     faultDomain: row.text("faultDomain"),
     version: row.text("version"),

@@ -64,6 +64,13 @@ describe("the CPU demand", () => {
     expect((await imported(asWorkbook(SHEETS))).at("clusters.prod.demand")).toBe("7.7%..9.4%");
   });
 
+  test("does not exceed the cores of a host that reports 113 % at turbo frequencies", async () => {
+    const vHost = changed(SHEETS.vHost, "CPU usage %", () => 113);
+    expect((await imported(asWorkbook({ ...SHEETS, vHost }))).at("clusters.prod.demand")).toMatch(
+      /\.78\.7%$/,
+    );
+  });
+
   test("comes from the VMs' usage, 500 of 2,500 MHz, if the hosts' usage is missing", async () => {
     expect(
       (await imported(asWorkbook({ ...SHEETS, vHost: without(SHEETS.vHost, "CPU usage %") }))).at(
