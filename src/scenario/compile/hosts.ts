@@ -182,8 +182,10 @@ function makeHost(
   for (const kind of ["cpu", "memory"] as const) {
     if (backing !== undefined && size[kind] > backing[kind])
       compilation.report([...path, kind], "a nested host cannot be larger than the instance that it runs on");
-    if (size[kind] <= (reserved?.[kind] ?? 0))
-      compilation.report([...path, kind], `"reserved" leaves no ${kind} for instances`);
+    if (size[kind] <= (reserved?.[kind] ?? 0)) {
+      const remedy = `raise "${kind}", or lower "reserved.${kind}", which may be a default of the platform`;
+      compilation.report([...path, kind], `"reserved" leaves no ${kind} for instances; ${remedy}`);
+    }
   }
   const memory = size.memory - (reserved?.memory ?? 0);
   if (hugePages > Math.max(memory, 0))

@@ -3,7 +3,6 @@
  * the hosts.
  */
 
-import { fitsNumaOfEmptyHost } from "../../engine/state/numa.ts";
 import { isNever } from "../../kernel/distributions.ts";
 import { minimumHostSizeForVm } from "../../model/host-size.ts";
 import type { Host } from "../../model/hosts.ts";
@@ -21,15 +20,13 @@ import { domainMatcher } from "./dependencies.ts";
 import { withAncestorDomains } from "./domains/domain-graph.ts";
 import { addFailureProcesses } from "./failures/processes.ts";
 import { type ExpandedInstanceGroup, instanceGroupsOf } from "./groups.ts";
+import { checkFits, checkSizes } from "./instance-sizes.ts";
 import { memoryOverheadOf } from "./overhead.ts";
 import { isStartedByHand, restartSettingsOf } from "./restart-settings.ts";
 import { datastoresOfCluster, isStorageArray, reportUnknownStorage } from "./stores.ts";
 
 /** The CPU shares per vCPU for each named level. */
 const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
-
-/** The rounding error, in cores, that is tolerated when a reservation is compared with capacity. */
-const TOLERANCE = 1e-6;
 
 interface ClusterScope {
   readonly name: string;
@@ -57,8 +54,9 @@ export function addInstances(
   );
   const scope = { name, cluster, hosts: hosts.map((host) => compilation.hosts[host]), stores };
   const expanded = instanceGroupsOf(scenario, name);
-  const cpu = reservationsOf(compilation, scope, expanded, "cpu");
-  const memory = reservationsOf(compilation, scope, expanded, "memory");
+  const cpu = reservationsOf(scope, expanded, "cpu");
+  const memory = reservationsOf(scope, expanded, "memory");
+  const haveRoom = checkSizes(compilation, scope, expanded, { cpu: cpu.total, memory: memory.total });
   const members = expanded.map((group, i) => {
     const path = ["clusters", name, "instances", group.key];
     if (Object.hasOwn(cluster.hosts, group.name))
@@ -76,7 +74,7 @@ export function addInstances(
       guaranteedMemory: memory.guaranteed[i],
     };
     const compiled = { ...makeGroup(compilation, scope, group), ...reserved };
-    checkFits(compilation, scope, compiled, path);
+    if (haveRoom) checkFits(compilation, scope, compiled, path);
     const overhead = memoryOverheadOf(cluster.policies.placement, compiled);
     const index = groups.push({ ...compiled, reservedMemory: compiled.reservedMemory + overhead }) - 1;
     const indices = Array.from(
@@ -276,13 +274,13 @@ function diskPlace(
  * - `guaranteed` is the explicit reservation. An instance without one gets a share of its resource pool's
  *   remaining reservation, in proportion to the instance's size and capped at that size.
  * - `counted` is the amount that placement uses: max(guaranteed, size / overcommit ratio).
+ * - `total` is the sum over all instances and pools.
  */
 function reservationsOf(
-  compilation: Compilation,
-  { cluster, hosts, name }: ClusterScope,
+  { cluster }: ClusterScope,
   members: readonly ExpandedInstanceGroup[],
   kind: "cpu" | "memory",
-): { readonly guaranteed: readonly number[]; readonly counted: readonly number[] } {
+): { readonly guaranteed: readonly number[]; readonly counted: readonly number[]; readonly total: number } {
   const { pools = {}, overcommit } = cluster;
   const own = members.map(({ spec }) => {
     const isDedicated = kind === "cpu" ? spec.pinned : spec.hugePages;
@@ -309,74 +307,7 @@ function reservationsOf(
     }
     total += Math.max(guaranteed, taken);
   }
-  const capacity = hosts.reduce(
-    (subtotal, host) => subtotal + (kind === "cpu" ? host.cores : host.memory),
-    0,
-  );
-  // The user specified vCPUs, but the error message reports physical cores, so it must state the overcommit
-  // ratio that converts between them.
-  const isRatio = kind === "cpu" && overcommit.cpu < Number.POSITIVE_INFINITY;
-  const ratio = isRatio ? ` (at ${overcommit.cpu} vCPUs per core)` : "";
-  const format = kind === "cpu" ? cores : sizesLike(hosts[0]?.size.memory ?? 0);
-  // Too large a total is an error except on Kubernetes, which accepts more pods than fit and leaves some of
-  // them pending.
-  if (total > capacity + TOLERANCE && cluster.on.name !== "kubernetes")
-    compilation.report(
-      ["clusters", name, cluster.pools === undefined ? "instances" : "pools"],
-      `${format(total)} are reserved${ratio}, but the cluster has only ${format(capacity)}`,
-      true,
-      "reservations-exceed-capacity",
-    );
-  return { guaranteed: own, counted: own.map(countedOf) };
-}
-
-/**
- * Reports an error for an instance group whose size, reservation or CPU generation fits no host, even an
- * empty one.
- */
-function checkFits(
-  compilation: Compilation,
-  { hosts, cluster }: ClusterScope,
-  group: InstanceGroup,
-  path: KeyPath,
-): void {
-  if (hosts.length === 0) return;
-  const maxCores = hosts.reduce((most, host) => Math.max(most, host.cores), 0);
-  const maxMemory = hosts.reduce((most, host) => Math.max(most, host.memory), 0);
-  const { cpu, memory, reservedCpu, reservedMemory, cpuClass } = group;
-  const format = sizesLike(memory);
-  if (cpu > maxCores)
-    compilation.report(
-      [...path, "cpu"],
-      `${cpu} vCPUs exceed the capacity of the largest host (${cores(maxCores)})`,
-    );
-  if (memory > maxMemory)
-    compilation.report(
-      [...path, "memory"],
-      `${format(memory)} exceeds the capacity of the largest host (${format(maxMemory)})`,
-    );
-  if (reservedCpu > cpu + TOLERANCE || reservedMemory > memory) {
-    compilation.report([...path, "reserved"], "the reservation exceeds the size of the instance");
-  } else if (
-    cluster.on.name !== "kubernetes" &&
-    !hosts.some((host) => host.cores >= reservedCpu && fitsNumaOfEmptyHost(host, group))
-  ) {
-    const what = group.numaBound ? "NUMA node has enough cores and" : "host has enough regular";
-    compilation.report(path, `no ${what} memory for one instance; check "numa" and "hugePages" on the hosts`);
-  }
-  if (!hosts.some((host) => host.cpuClass >= cpuClass))
-    compilation.report([...path, "generation"], `no host offers CPU generation ${cpuClass}`);
-}
-
-function cores(value: number): string {
-  return `${Number(value.toPrecision(6))} cores`;
-}
-
-/** Returns a formatter for the units in which the scenario has stated the size `stated`, in bytes. */
-function sizesLike(stated: number): (bytes: number) => string {
-  const isDecimal = stated % 1e6 === 0 && stated % 2 ** 20 !== 0;
-  const [unit, size] = isDecimal ? ["GB", 1e9] : ["GiB", 2 ** 30];
-  return (bytes) => `${Number((bytes / size).toPrecision(6))}${unit}`;
+  return { guaranteed: own, counted: own.map(countedOf), total };
 }
 
 /**

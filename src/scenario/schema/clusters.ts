@@ -8,7 +8,7 @@ import {
 } from "../../catalog/platforms/index.ts";
 import { kubernetes } from "../../catalog/platforms/kubernetes.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
-import { spellingSuggestionText } from "../../text/nearest.ts";
+import { mostSimilarName, spellingSuggestionText } from "../../text/nearest.ts";
 import { asMap, isMap, mapValues } from "../paths.ts";
 import { choiceTypeFor, platformType, rebalancingTypeFor } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
@@ -315,10 +315,13 @@ export const clusterType: SchemaType<ClusterSpec> = {
     }
     const on = node.at("platform").read<Platform | undefined>({ read: platformIn });
     if (on === undefined) {
-      // The platform is invalid. Read the cluster as `plain`, so that errors in the keys that all platforms
-      // share are still reported.
+      // Errors in the other keys are still reported, unless they may come from guessing the platform.
       const { recovery, rebalancing, storage, ...others } = single;
-      return clusterType.read(node.withValue({ ...others, platform: "plain" }));
+      const name = isMap(single.platform) ? Object.keys(single.platform)[0] : single.platform;
+      const guesses = [mostSimilarName(String(name), PLATFORM_NAMES) ?? [], PLATFORM_NAMES].flat();
+      const platform =
+        guesses.find((guess) => node.accepts(clusterType, { ...others, platform: guess })) ?? guesses[0];
+      return clusterType.read(node.withValue({ ...others, platform }));
     }
     const defaults = {
       ...(on !== kubernetes && COMMON_DEFAULTS),

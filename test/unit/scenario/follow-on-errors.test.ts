@@ -50,3 +50,52 @@ services: {app: {needs: 2 of machine}}`;
     expect(new Set(errorOf(text).match(/domains\.\w+(\.\w+)?/g))).toEqual(new Set(["domains.rack.between"]));
   },
 );
+
+function errorsOf(name, pattern, replacement) {
+  const file = `scenarios/${name}.yaml`;
+  try {
+    compile(parseScenario(readFileSync(file, "utf8").replace(pattern, replacement), file));
+  } catch ({ problems }) {
+    return problems.map(({ path, message }) => `${path}: ${message}`);
+  }
+  return [];
+}
+
+const SITES = [
+  "harvester-three-nodes",
+  "opencenter-vsphere",
+  "openstack-reference",
+  "kubernetes-shop",
+  "fleet",
+];
+
+test.each(SITES)("a misspelled or unknown platform in %s", (name) => {
+  for (const replacement of ["$1x", "$1zzzzzzzzzzzz"])
+    expect(errorsOf(name, /^( +platform: \w+)/m, replacement)).toEqual([
+      expect.stringContaining("platform: there is no platform"),
+    ]);
+});
+
+test("a second mistake beside a misspelled platform has its own error", () => {
+  expect(
+    errorsOf("harvester-three-nodes", /platform: harvester(.*)cpu: 16/s, "platform: harvster$1cpu: many"),
+  ).toEqual([expect.stringContaining('did you mean "harvester"'), expect.stringContaining("hosts.host.cpu")]);
+});
+
+test.each([
+  ["memory: 64GB", "memory: 6GB", 'hosts.host.memory: "reserved" leaves no memory'],
+  ["cpu: 16", "cpu: 1", 'hosts.host.cpu: "reserved" leaves no cpu'],
+  [
+    "dev-worker: {cpu: 4, memory: 8GB",
+    "dev-worker: {cpu: 4, memory: 80GB",
+    "dev-worker.memory: 80GB exceeds",
+  ],
+])("%s becomes %s", (before, after, error) => {
+  expect(errorsOf("harvester-three-nodes", before, after)).toEqual([expect.stringContaining(error)]);
+});
+
+test("hosts that are too small for every instance", () => {
+  expect(errorsOf("harvester-three-nodes", "memory: 64GB", "memory: 10GB")).toEqual([
+    expect.stringContaining("hosts.host.memory"),
+  ]);
+});
