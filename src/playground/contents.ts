@@ -10,6 +10,8 @@ import type { SamplePath } from "../runner/replay/sample-path.ts";
 export interface InitialView {
   readonly name: string;
   readonly written: ReloadableScenario;
+  /** Replaces these parts of `written`, if it overrides settings. The page edits only the text. */
+  readonly merged?: Pick<ReloadableScenario, "text" | "overrides">;
   readonly history: SamplePath;
   /** The simulated time at which the page opens, in seconds. */
   readonly at: number;

@@ -35,6 +35,8 @@ interface ServicesProps {
   readonly live?: {
     /** Returns the text shown after "down", which is the duration of the service's current outage. */
     readonly since: (service: number) => ComponentChildren;
+    /** The names of the services that lack CPU or memory. */
+    readonly degraded: readonly string[];
     /** Returns the estimate shown at the bottom of the service's tile. */
     readonly answer: (service: number) => ComponentChildren;
     /** The service whose dependencies are highlighted, if any. */
@@ -57,13 +59,14 @@ export function ServiceTiles({ plan, moment, live }: ServicesProps) {
     <div class={isShort ? "services many" : "services"}>
       {model.services.map(({ name }, service) => {
         const isUp = isComponentServing(moment, parts.firstService + service);
+        const state = !isUp ? "down" : live?.degraded.includes(name) ? "degraded" : "up";
         const isPointed = live?.pointed === service;
         const primary = primaryOf(plan, moment, service);
         return (
           <button
             key={name}
             type="button"
-            class={isUp ? "service" : "service down"}
+            class={`service ${state}`}
             title={`Highlight the dependencies of ${name}`}
             aria-pressed={isPointed}
             onClick={() => live?.point(isPointed ? undefined : service)}
@@ -71,7 +74,7 @@ export function ServiceTiles({ plan, moment, live }: ServicesProps) {
             <span class="state">
               <i class="letter lasts">{letters[service]}</i> <b>{name}</b>{" "}
               {primary >= 0 && <span class="primary">on {plan.names[primary]} </span>}
-              <strong>{isUp ? "up" : <>down {live?.since(service)}</>}</strong>
+              <strong>{isUp ? state : <>down {live?.since(service)}</>}</strong>
             </span>
             <Margin margin={tightestConditionOf(needs[service], moment)} />
             <span class="long-run">{live?.answer(service)}</span>

@@ -12,6 +12,7 @@ import {
   type ReplicationTask,
 } from "../../workers/task.ts";
 import { editableSettingsOf } from "../analysis/interactive/editable-settings.ts";
+import { editedText, withOverridesInText } from "../analysis/interactive/edited-text.ts";
 import { type ExportedYaml, exportYaml } from "../analysis/interactive/export-yaml.ts";
 import type { InjectedFault } from "../analysis/interactive/injected-faults.ts";
 import { refineLiveResult } from "../analysis/interactive/live-estimate.ts";
@@ -32,9 +33,12 @@ import { automaticRecoveryOf } from "../warnings/unequal-recovery.ts";
 /** A scenario for the playground. If `platform` is set, the scenario is translated to it. */
 export interface PlaygroundDesign extends ReloadableScenario {
   readonly platform?: string;
-  /** The edits of single settings, by path. */
-  readonly patch?: ReloadableScenario["overrides"];
+  /** Whether random failures and the scenario's script are disabled, so that only injected faults occur. */
+  readonly isQuiet?: boolean;
 }
+
+/** The text of a scenario after an edit, or the problems that the edit would cause. */
+export type EditOutcome = { readonly text: string } | { readonly problems: readonly Problem[] };
 
 export class PlaygroundSimulator {
   readonly #resolved: ResolvedScenario;
@@ -44,7 +48,7 @@ export class PlaygroundSimulator {
 
   /** Compiles `design`. Throws a ScenarioError if it is invalid. */
   constructor(design: PlaygroundDesign) {
-    const own = readWithPatch(design, design.patch ?? {});
+    const own = readWithPatch(design, design.isQuiet ? { only: "script", script: null } : {});
     this.#resolved = design.platform === undefined ? own : readScenario(translatedTo(design.platform, own));
     this.#model = compile(this.#resolved);
     this.#simulators = new DesignSimulators({ model: this.#model });
@@ -57,6 +61,19 @@ export class PlaygroundSimulator {
       return [];
     } catch (error) {
       if (error instanceof ScenarioError) return error.problems;
+      throw error;
+    }
+  }
+
+  /** Writes `changes`, which are new values by path, and any overrides into the text of `scenario`. */
+  static edit(scenario: ReloadableScenario, changes: ReloadableScenario["overrides"]): EditOutcome {
+    try {
+      const merged = withOverridesInText(scenario);
+      const text = Object.keys(changes).length === 0 ? merged.text : editedText(merged, changes);
+      compile(readScenario({ ...merged, text }));
+      return { text };
+    } catch (error) {
+      if (error instanceof ScenarioError) return { problems: error.problems };
       throw error;
     }
   }

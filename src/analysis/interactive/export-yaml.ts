@@ -6,10 +6,16 @@ import type { Model } from "../../model/model.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { writtenEntriesOf } from "../../scenario/load/load.ts";
 import { withOutageLogFiles } from "../../scenario/schema/script.ts";
-import { type InjectedFault, scriptEntriesOf } from "./injected-faults.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
+import { type InjectedFault, isWithinHorizon, scriptEntriesOf } from "./injected-faults.ts";
 
 /** The name under which a scenario is downloaded. */
 export const EXPORTED_FILE = "played.yaml";
+
+/** Returns the option that a command needs to use `seed`, with its leading space. */
+export function seedOption(seed: string): string {
+  return seed === "1" ? "" : ` --seed ${quoteForShell(seed)}`;
+}
 
 export interface ExportedYaml {
   /** The whole scenario with the user's edits and the new script, but without comments and variants. */
@@ -35,9 +41,12 @@ export function exportYaml(
   }));
   const moved = withOutageLogFiles(own, (log) => logs[log].name);
   const entries = typeof moved === "string" ? [{ file: moved }] : [moved ?? []].flat();
-  const injected = scriptEntriesOf(faults, scenario.horizon);
+  const injected = scriptEntriesOf(
+    faults.filter((fault) => isWithinHorizon(fault, model.horizon)),
+    scenario.horizon,
+  );
   const script =
-    faults.length === 0 ? moved : entries.toSpliced(entries.length - logs.length, 0, ...injected);
+    injected.length === 0 ? moved : entries.toSpliced(entries.length - logs.length, 0, ...injected);
   return { scenario: yamlOf({ script, ...rest, ...start }), logs };
 }
 

@@ -60,6 +60,11 @@ export function scriptSecondsFromMilliseconds(milliseconds: number | undefined):
   return parsed.value;
 }
 
+/** Returns whether `fault` happens at all. An edit can shorten the `horizon`, which is in seconds. */
+export function isWithinHorizon({ at }: InjectedFault, horizon: number): boolean {
+  return scriptSecondsFromMilliseconds(at) < horizon;
+}
+
 /** Returns the time at which an injected failure ends, in seconds. */
 export function endOfFault({ at, lasts, repairedAfter }: InjectedFault): number {
   return scriptSecondsFromMilliseconds(at) + scriptSecondsFromMilliseconds(repairedAfter ?? lasts);

@@ -65,13 +65,16 @@ const WARM_UP_STEPS = 100;
  */
 const ROUTINE: readonly string[] = PLANNED_CAUSES;
 
-/** Returns those `events` that begin a failure or outage that does not end, or that open its incident. */
+/**
+ * Returns those `events` that begin a failure, outage or shortage that does not end, or that open its
+ * incident.
+ */
 function eventsInProgress(events: readonly ReplayedEvent[]): ReplayedEvent[] {
   const open = new Map<string, ReplayedEvent>();
   for (const each of events) {
     const { event, part, detail } = each;
-    if (event === "service down") open.set(part, each);
-    else if (event === "service up") open.delete(part);
+    if (event === "service down" || event.startsWith("service short of")) open.set(part, each);
+    else if (event === "service up" || event === "service no longer degraded") open.delete(part);
     else if (event === "process failed") open.set(`${part} ${detail}`, each);
     else if (event === "process repaired") open.delete(`${part} ${detail}`);
   }

@@ -1,6 +1,7 @@
 /** Determines the initial state of the `quorate play` page from a scenario file or a results folder. */
 
 import { basename } from "node:path";
+import { withOverridesInText } from "../../analysis/interactive/edited-text.ts";
 import { fidelityWarning, matchesStoredOutages } from "../../analysis/replay/fidelity.ts";
 import { firstReplicationWithOutage } from "../../analysis/replay/first-with-outage.ts";
 import { readReplaySource } from "../../analysis/replay/source.ts";
@@ -62,9 +63,13 @@ export async function readPlayStart(
   const { overrides, files, variant } = resolved;
   // The generated HTML page may be shared, so it must not reveal the path of the scenario file.
   const fileName = run === undefined ? basename(path) : SCENARIO_FILE;
+  const ownName = scenarioNameOf(fileName);
+  const written = { text: scenario.text, fileName, ownName, overrides, files, variant };
+  const merged = withOverridesInText(written);
   const opening = {
     name: model.name,
-    written: { text: scenario.text, fileName, ownName: scenarioNameOf(fileName), overrides, files, variant },
+    written,
+    ...(merged !== written && { merged: { text: merged.text, overrides: merged.overrides } }),
     history: { seed, replication, branch: worst?.branch },
     at: options.at ?? Math.max(0, (worst?.longest.start ?? 0) - SLOWDOWN_LEAD_SECONDS),
     why: worst && whyWorst(worst),

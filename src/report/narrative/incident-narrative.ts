@@ -6,6 +6,7 @@ import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatCountWithNoun, formatDuration } from "../../text/format/format.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { DAY } from "../../text/units.ts";
 
 /** A period in which a service was down or a component was failed. */
 export interface DownSpan {
@@ -24,11 +25,25 @@ export interface IncidentSegment {
   readonly parts: string[];
   /** The time of the segment's first event, in seconds. */
   readonly start: number;
-  end: number;
+  /**
+   * The time of the last step of the recovery. If a component stays failed, later events can follow until the
+   * horizon, such as a shortage of CPU at each daily peak.
+   */
+  settled: number;
   readonly events: ReplayedEvent[];
   readonly outages: DownSpan[];
+  /** The failures of components, and the drains of hosts. */
   readonly faults: DownSpan[];
 }
+
+export const DRAIN_CAUSE = "maintenance";
+
+/** After this long without a step of the recovery, only a repair or the end of an outage is another. */
+export const SETTLED_AFTER = 2 * DAY;
+
+/** The events that changes of demand cause on an overloaded host. */
+const CONTENTION = / (short of|starved of|no longer degraded)|^instance available/;
+const DRAIN_ENDS: readonly string[] = ["host back", "host back from maintenance", "drain abandoned"];
 
 /** Consecutive incidents with the same cause are merged if they start within this many seconds. */
 const MERGE_WINDOW = 600;
@@ -39,8 +54,13 @@ export class IncidentNarrator {
   readonly segments: IncidentSegment[] = [];
   readonly outages: DownSpan[] = [];
   readonly faults: DownSpan[] = [];
+  /** The periods in which a service lacked CPU or memory. */
+  readonly degradations: DownSpan[] = [];
   readonly #segmentByIncident = new Map<number | undefined, IncidentSegment>();
   readonly #open = new Map<string, DownSpan>();
+  /** The services whose current outage began when an instance starved. */
+  readonly #starved = new Set<string>();
+  #starvedAt = Number.NaN;
 
   constructor(events: readonly ReplayedEvent[]) {
     this.add(events);
@@ -53,21 +73,38 @@ export class IncidentNarrator {
       const segment = this.#segmentByIncident.get(incident) ?? this.#begin(entry);
       this.events.push(entry);
       segment.events.push(entry);
-      segment.end = time;
+      if (this.#isStepOfRecovery(entry, segment)) segment.settled = time;
       const key = `${incident} ${detail} ${part}`;
+      const span = { part, cause: detail ?? segment.cause, from: time, to: Infinity };
       if (event === "incident opened") segment.parts.push(part);
-      else if (event === "service down" || event === "process failed") {
-        const span = { part, cause: detail ?? segment.cause, from: time, to: Infinity };
-        const list = event === "service down" ? "outages" : "faults";
-        this.#open.set(key, span);
-        this[list].push(span);
-        segment[list].push(span);
-      } else if (event === "service up" || event === "process repaired") {
-        const span = this.#open.get(key);
-        if (span !== undefined) span.to = time;
-        this.#open.delete(key);
-      }
+      else if (event === "service down") this.#start(key, span, this.outages, segment.outages);
+      else if (event === "process failed") this.#start(key, span, this.faults, segment.faults);
+      else if (event === "service up" || event === "process repaired") this.#end(key, time);
+      else if (event === "maintenance began")
+        this.#start(`drain ${part}`, { ...span, cause: DRAIN_CAUSE }, segment.faults);
+      else if (DRAIN_ENDS.includes(event)) this.#end(`drain ${part}`, time);
+      if (event.startsWith("service ")) this.#end(`degraded ${part}`, time);
+      if (event.startsWith("service short of")) this.#start(`degraded ${part}`, span, this.degradations);
     }
+  }
+
+  #start(key: string, span: DownSpan, ...lists: DownSpan[][]): void {
+    this.#open.set(key, span);
+    for (const list of lists) list.push(span);
+  }
+
+  #end(key: string, time: number): void {
+    const span = this.#open.get(key);
+    if (span !== undefined) span.to = time;
+    this.#open.delete(key);
+  }
+
+  #isStepOfRecovery({ event, time, part }: ReplayedEvent, { settled }: IncidentSegment): boolean {
+    if (event.startsWith("instance starved")) this.#starvedAt = time;
+    if (event === "service down" && time === this.#starvedAt) this.#starved.add(part);
+    if (event === "service up") return !this.#starved.delete(part);
+    if (CONTENTION.test(event) || this.#starved.has(part)) return false;
+    return event === "process repaired" || time <= settled + SETTLED_AFTER;
   }
 
   segmentOf({ incident }: ReplayedEvent): IncidentSegment | undefined {
@@ -77,7 +114,7 @@ export class IncidentNarrator {
   #begin({ time, incident, cause = "Events outside any incident" }: ReplayedEvent): IncidentSegment {
     let segment = this.segments.at(-1);
     if (segment === undefined || segment.cause !== cause || time > segment.start + MERGE_WINDOW) {
-      segment = { cause, parts: [], start: time, end: time, events: [], outages: [], faults: [] };
+      segment = { cause, parts: [], start: time, settled: time, events: [], outages: [], faults: [] };
       this.segments.push(segment);
     }
     this.#segmentByIncident.set(incident, segment);

@@ -5,7 +5,7 @@ import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
-import type { DownSpan, IncidentSegment } from "../narrative/incident-narrative.ts";
+import { type DownSpan, DRAIN_CAUSE, type IncidentSegment } from "../narrative/incident-narrative.ts";
 import { SLOWDOWN_LEAD_SECONDS, TimeScale } from "./time-scale.ts";
 
 /**
@@ -47,6 +47,7 @@ export function IncidentChart({ scale, tracks, lanes }: CloseUpProps) {
   const curves = tracks.map(({ events }) => outOfService(events));
   const most = curves.flat().reduce((highest, [, count]) => Math.max(highest, count), 1);
   const [ticks, end] = [ticksOf(scale), scale.end - SLOWDOWN_LEAD_SECONDS];
+  const labels = tickLabels(scale.times.length > 3 ? [...ticks, end] : ticks);
   const draw = (kind: "down" | "failed", spans: readonly DownSpan[], count: number) =>
     lanesOf(spans, count).map((lane) => (
       <div key={lane[0].part} class="lane">
@@ -73,12 +74,12 @@ export function IncidentChart({ scale, tracks, lanes }: CloseUpProps) {
       <div class="axis">
         {ticks.map((time, i) => (
           <span key={time} style={`left:${at(time)}%`}>
-            {tickLabel(time, ticks[0], ticks[i - 1])}
+            {labels[i]}
           </span>
         ))}
         {scale.times.length > 3 && (
           <span class="last" style={`right:${100 - at(end)}%`}>
-            {tickLabel(end, ticks[0], ticks.at(-1))}
+            {labels.at(-1)}
           </span>
         )}
       </div>
@@ -86,12 +87,11 @@ export function IncidentChart({ scale, tracks, lanes }: CloseUpProps) {
   );
 }
 
-/** Labels `time` by its distance from the `first` tick, or from the `previous` if that reads the same. */
-function tickLabel(time: number, first: number, previous: number | undefined): string {
-  const offset = formatDuration(time - first);
-  return previous !== undefined && offset === formatDuration(previous - first)
-    ? `${formatDuration(time - previous)} later`
-    : `+${offset}`;
+/** Labels the `times` by their distance from the first or, if two would read the same, from the previous. */
+function tickLabels(times: readonly number[]): string[] {
+  const offsets = times.map((time) => `+${formatDuration(time - times[0])}`);
+  if (new Set(offsets).size === offsets.length) return offsets;
+  return times.map((time, i) => (i === 0 ? offsets[0] : `${formatDuration(time - times[i - 1])} later`));
 }
 
 /** Returns the number of unavailable instances over time, as the points of a step function. */
@@ -132,7 +132,7 @@ function labelOf(lane: readonly DownSpan[], kind: string): string {
   return `${formatAbridgedNameList(
     lane.map(({ part }) => part),
     1,
-  )} ${kind} ${howLong}`;
+  )} ${lane.every(({ cause }) => cause === DRAIN_CAUSE) && kind === "failed" ? "in maintenance" : kind} ${howLong}`;
 }
 
 /**

@@ -1,9 +1,6 @@
 /** Tests the page of `quorate play` in real browsers, and compares its results with the command line. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { readFileSync, writeFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
 import { loadScenario, run } from "../../../src/index.ts";
 import { IncidentNarrator } from "../../../src/report/narrative/incident-narrative.ts";
 import type { ReplayedEvent } from "../../../src/runner/replay/replay.ts";
@@ -12,10 +9,10 @@ import { joinEstimateAndInterval } from "../../../src/text/format/rough.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
-import { BROWSERS, browserIsMissing, startBrowser } from "./browsers.ts";
+import { BROWSERS } from "./browsers.ts";
 import { NAMES, scenario } from "./hostile.ts";
 import { AXE_SOURCE, axeViolations, HANDLERS, WIDTHS } from "./in-page.ts";
-import { DESK, PHONE, player, scenarioFile } from "./player.ts";
+import { DESK, PHONE, player, scenarioFile, useBrowser } from "./player.ts";
 
 const inFolder = useTemporaryFolder();
 const REFERENCE = scenarioFile("opencenter-vsphere");
@@ -35,43 +32,18 @@ const LISTEN = `{
 
 describe.each(BROWSERS)("in %s", (name) => {
   const inCi = name === "chromium" ? { tags: ["ci"] } : {};
-  let browser: Browser;
-  let downloads: string;
-  // The hooks run only for selected tests, so CI does not need Firefox.
-  beforeAll(async () => {
-    downloads = mkdtempSync(join(tmpdir(), "quorate-downloads-"));
-    if (!browserIsMissing(name)) browser = await startBrowser(name, downloads);
-  });
-  beforeEach(({ skip }) => skip(browser === undefined, `${name} is not installed`));
-  afterAll(async () => {
-    await browser?.close();
-    rmSync(downloads, { recursive: true, force: true });
-  });
+  const { browser, downloadScenario } = useBrowser(name);
   const open = (file: string, options?: Parameters<typeof player>[3]) =>
-    player(browser, inFolder(), [file, "-k", "0"], options);
-
-  /** Downloads the scenario, waits for it and for the files `others`, and returns its path. */
-  async function downloadScenario(page: Page, ...others: string[]) {
-    const files = ["played.yaml", ...others].map((file) => join(downloads, file));
-    for (const file of files) rmSync(file, { force: true });
-    // Playwright reports the download of a blob only in Chromium. Firefox writes it to the folder itself.
-    if (name === "chromium")
-      page.on("download", (file) => file.saveAs(join(downloads, file.suggestedFilename())));
-    await page.getByRole("button", { name: "Download scenario" }).first().click();
-    const missing = () => files.filter((file) => !existsSync(file) || statSync(file).size === 0);
-    await expect.poll(missing, { timeout: 60_000 }).toEqual([]);
-    return files[0]!;
-  }
+    player(browser(), inFolder(), [file, "-k", "0"], options);
 
   for (const site of ["opencenter-vsphere", "two-hundred-servers-openstack", "nested-three-deep"])
     test(
       `an injected rack failure in ${site} has the same outages as its exported script on the command line`,
       site === "opencenter-vsphere" ? inCi : {},
       async () => {
-        const { page, press, choose, sees, textOf, select, watches } = await open(scenarioFile(site));
+        const { page, press, choose, sees, textOf, select, playsToEnd } = await open(scenarioFile(site));
         await press("Play");
-        await sees(".clock", /day [1-9]/);
-        await press("Pause");
+        await sees(".clock", /day (?!0 00:00:00)/);
         await page.getByLabel("Position in the full timeline").fill("0.01");
         await sees(".whole", "Full timeline");
         await select("Playback speed", "10×");
@@ -80,8 +52,8 @@ describe.each(BROWSERS)("in %s", (name) => {
         const forecasts = await page.locator(".forecast li").allTextContents();
         await page.evaluate(LISTEN);
         await press("Inject failure");
+        await playsToEnd();
         await sees(".outcome", "down");
-        await watches();
         const [longest] = (await textOf(".outcome")).split(", ");
         expect(forecasts).toContain(longest);
         await sees(".whole", "Full timeline");
@@ -110,18 +82,18 @@ describe.each(BROWSERS)("in %s", (name) => {
     );
 
   test("vCenter can be failed and repaired, two hosts failed at once and one maintained, and all of it undone", async () => {
-    const { page, press, choose, sees, select, watches } = await open(REFERENCE);
+    const { page, press, choose, sees, select, playsToEnd } = await open(REFERENCE);
     await select("Timeline", "injected failures only");
     await select("Playback speed", "10×");
     await page.locator('.cell[title="vcenter-1"]').click();
     await press("until repaired");
     await press("Inject failure");
-    await watches();
+    await playsToEnd();
     await page.getByLabel("Position in the full timeline").fill("0.002");
     await sees(".service.down", "management-plane");
     await press("Repair prod/vcenter-1");
     await sees(".outcome", `management-plane down for ${formatDuration(0.002 * 365 * 86_400)}`);
-    await watches();
+    await playsToEnd();
     await choose("host-01");
     await page.getByLabel("Failure duration").fill("5 GB");
     await sees(".forecast", /duration|time/);
@@ -129,8 +101,8 @@ describe.each(BROWSERS)("in %s", (name) => {
     await press("Inject and stay paused");
     await choose("host-02");
     await press("Inject failure");
+    await playsToEnd();
     await sees("article", /Injected failure of prod\/host-01, host-02.*\+1 h 30 min/);
-    await watches();
     await choose("host-07");
     await press("Start maintenance");
     await sees("article", /finish(es)? migrating.*returns from maintenance/);
@@ -187,7 +159,7 @@ describe.each(BROWSERS)("in %s", (name) => {
     inCi,
     async () => {
       const files = ["one-room", "game-day-rack-loss"].map(scenarioFile);
-      const { page, press, sees, select, choose } = await player(browser, inFolder(), files);
+      const { page, press, sees, select, choose } = await player(browser(), inFolder(), files);
       const showYaml = async () => {
         await press("Edit scenario");
         await press("YAML");
@@ -247,15 +219,16 @@ describe.each(BROWSERS)("in %s", (name) => {
   });
 
   test("the log names the host of each restart and the pause of each migration, and moved VMs are marked", async () => {
-    const { page, press, choose, sees, select, watches } = await open(REFERENCE);
+    const { page, press, choose, sees, select, playsToEnd } = await open(REFERENCE);
     await select("Timeline", "injected failures only");
     await select("Playback speed", "10×");
     await choose("host-07");
     await press("Start maintenance");
     await sees("article", /from prod\/host-07 to prod\/host-\d+, paused for \d+\sms/);
-    await watches();
+    await playsToEnd();
     await choose("rack-1");
     await press("Inject failure");
+    await playsToEnd();
     await sees(".outcome", "down for");
     const starts = await page.locator("article .moves li").allTextContents();
     const restarted = starts.filter((text) => /^prod\/\S+ on prod\/host-\d+$/.test(text));

@@ -79,7 +79,7 @@ test("the ticks of a long incident differ, also where its events crowd at the en
   const chart = IncidentChart({ scale: timeScaleOf(tracks), tracks, lanes: { outages: 1, faults: 1 } });
   const labels = [...parseHTML(renderToString(chart)).document.querySelectorAll(".axis span")];
   const [first, second, ...rest] = labels.map(({ textContent }) => textContent);
-  expect([first, second]).toEqual(["+0 s", "+3 d"]);
+  expect([first, second]).toEqual(["+0 s", "3 d later"]);
   expect(rest.length).toBeGreaterThan(1);
   for (const label of rest) expect(label).toMatch(/^\d+ (s|min).* later$/);
 });

@@ -5,9 +5,8 @@ import type { PlaygroundDesign } from "../../simulator.ts";
 
 export interface SessionChoices {
   readonly opening: InitialView;
+  /** The text of the simulated scenario, which the fields and the YAML editor both change. */
   readonly text: string;
-  /** The user's edits: new values keyed by their path in the scenario, as in a scenario variant. */
-  readonly changes: Readonly<Record<string, unknown>>;
   readonly history: SamplePath;
   /** Whether random failures and the scenario's script are disabled, so that only injected faults occur. */
   readonly isQuiet: boolean;
@@ -19,20 +18,19 @@ export interface SessionChoices {
 export function initialChoicesOf(opening: InitialView): SessionChoices {
   return {
     opening,
-    text: opening.written.text,
-    changes: {},
+    text: (opening.merged ?? opening.written).text,
     history: opening.history,
     isQuiet: false,
     beside: undefined,
   };
 }
 
-export function designOf({ opening: { written }, text, changes }: SessionChoices): PlaygroundDesign {
-  return { ...written, text, patch: changes };
+export function designOf({ opening: { written, merged }, text }: SessionChoices): PlaygroundDesign {
+  return { ...written, ...merged, text };
 }
 
-export function hasEdits({ opening, text, changes }: SessionChoices): boolean {
-  return text !== opening.written.text || Object.keys(changes).length > 0;
+export function hasEdits({ opening, text }: SessionChoices): boolean {
+  return text !== initialChoicesOf(opening).text;
 }
 
 export const BASELINE_LABEL = "baseline";

@@ -2,9 +2,12 @@
  * Defines the playback clock and its controls. All simulations shown on the playground page share this clock.
  */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { IncidentNarrator, IncidentSegment } from "../../../report/narrative/incident-narrative.ts";
+import {
+  type IncidentNarrator,
+  type IncidentSegment,
+  SETTLED_AFTER,
+} from "../../../report/narrative/incident-narrative.ts";
 import { countWithKeyAtMost, SLOWDOWN_LEAD_SECONDS, TimeScale } from "../../../report/timeline/time-scale.ts";
-import { DAY } from "../../../text/units.ts";
 
 /**
  * The maximum wall-clock time by which one animation frame advances playback, in seconds. The cap is needed
@@ -16,6 +19,8 @@ const FRAME_MAX = 0.1;
  * animation frame.
  */
 const EVENTS_AHEAD = 200;
+/** Playback does not pause for an outage this soon after it starts, which the log shows as the same time. */
+const SAME_TIME = 0.1;
 
 /**
  * The data that the playback clock reads from a `DisplayedSimulation`, the object that holds the simulation
@@ -33,6 +38,8 @@ export class PlaybackClock {
   readonly isPlaying = signal(false);
   /** Whether playback is following a single incident and will stop at its end. */
   readonly isWatching = signal(false);
+  /** The service or quorum at whose outage playback has paused, or an empty string. */
+  readonly pausedFor = signal("");
   readonly speed = signal(1);
   /** The simulated seconds per wall-clock second in the last frame. */
   readonly rate = signal(0);
@@ -42,6 +49,7 @@ export class PlaybackClock {
   readonly #watched = signal(Number.NaN);
   readonly #sites: ReadonlySignal<readonly RecordedSite[]>;
   #frame = 0;
+  #playedFrom = 0;
 
   /** The end of the timeline, in seconds. */
   readonly horizon = computed(() => Math.min(...this.#sites.value.map(({ plan }) => plan.model.horizon)));
@@ -84,6 +92,7 @@ export class PlaybackClock {
     batch(() => {
       this.isPlaying.value = false;
       this.isWatching.value = false;
+      this.pausedFor.value = "";
       this.rate.value = 0;
       this.time.value = Math.max(0, Math.min(time, this.horizon.value));
     });
@@ -140,6 +149,7 @@ export class PlaybackClock {
       this.isPlaying.value = true;
       this.isWatching.value = isWatching;
     });
+    this.#playedFrom = from;
     let before = performance.now();
     const frame = (now: number) => {
       this.#frame = requestAnimationFrame(frame);
@@ -154,32 +164,37 @@ export class PlaybackClock {
     const [time, until, horizon] = [this.time.value, this.until.value, this.horizon.value];
     if (time > until) return;
     const end = this.isWatching.value ? Math.max(time, this.#endOf(this.#watched.value)) : horizon;
-    const timeScale = this.#timeScaleAround(time);
+    const near = this.#eventsNearby();
+    const instants = near.map((event) => event.time);
+    const timeScale = new TimeScale(Math.max(0, ...instants.filter((each) => each <= time)), until, instants);
     const next = Math.max(
       time,
       Math.min(end, timeScale.timeAt(timeScale.positionOf(time) + seconds * this.speed.value)),
     );
+    const after = Math.max(time, this.#playedFrom + SAME_TIME);
+    const [outage] = near
+      .filter(({ event }) => event === "service down" || event === "quorum down")
+      .filter((event) => after < event.time && event.time <= next)
+      .sort((a, b) => a.time - b.time);
+    if (outage !== undefined) {
+      this.seek(outage.time);
+      this.pausedFor.value = outage.part;
+      return;
+    }
     this.rate.value = (next - time) / seconds;
     this.time.value = next;
     // An incident may continue after its last recorded event, so pause only once the recording extends well
     // past that event.
-    if (next === end && until >= Math.min(horizon, end + 2 * DAY)) this.pause();
+    if (next === end && until >= Math.min(horizon, end + SETTLED_AFTER)) this.pause();
   }
 
-  /**
-   * Returns the nonlinear mapping between playback time and simulated time near `time`. It is built only from
-   * the events that the next animation frame can reach.
-   */
-  #timeScaleAround(time: number): TimeScale {
-    const near = this.#sites.value.flatMap(({ recorded, eventCount }) =>
-      recorded.value.narrative.events
-        .slice(Math.max(0, eventCount.value - 1), eventCount.value + EVENTS_AHEAD)
-        .map((event) => event.time),
-    );
-    return new TimeScale(
-      Math.max(0, ...near.filter((eventTime) => eventTime <= time)),
-      this.until.value,
-      near,
+  /** Returns the latest event of each simulation, and those that the next animation frame can reach. */
+  #eventsNearby() {
+    return this.#sites.value.flatMap(({ recorded, eventCount }) =>
+      recorded.value.narrative.events.slice(
+        Math.max(0, eventCount.value - 1),
+        eventCount.value + EVENTS_AHEAD,
+      ),
     );
   }
 
@@ -201,7 +216,7 @@ export class PlaybackClock {
   }
 
   #endOf(start: number): number {
-    return Math.max(start, ...this.#segmentsAt(start).map((segment) => segment?.end ?? start));
+    return Math.max(start, ...this.#segmentsAt(start).map((segment) => segment?.settled ?? start));
   }
 }
 

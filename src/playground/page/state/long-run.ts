@@ -5,7 +5,7 @@
 import { batch, signal } from "@preact/signals";
 import { proxy } from "comlink";
 import type { ReplicationTask } from "../../../../workers/task.ts";
-import type { ExportedYaml } from "../../../analysis/interactive/export-yaml.ts";
+import { EXPORTED_FILE, type ExportedYaml, seedOption } from "../../../analysis/interactive/export-yaml.ts";
 import type { RunAtAGlance } from "../../../report/views/run/glance.ts";
 import type { PlaygroundDesign } from "../../simulator.ts";
 import type { PlaybackClock } from "./clock.ts";
@@ -29,15 +29,15 @@ export class LongRunEstimator {
   readonly isWorking = signal(false);
   /** Whether `estimate` is the result of `quorate run`. */
   readonly isFinal = signal(false);
+  readonly seed: string;
   readonly #design: PlaygroundDesign;
-  readonly #seed: string;
   readonly #clock: PlaybackClock;
   #work = new AbortController();
 
   constructor(design: PlaygroundDesign, seed: string, clock: PlaybackClock) {
     this.#clock = clock;
     this.#design = design;
-    this.#seed = seed;
+    this.seed = seed;
   }
 
   /** Runs replications until the estimate is final. Does nothing if it is already final or in progress. */
@@ -57,7 +57,7 @@ export class LongRunEstimator {
     const onEstimate = (estimate: RunAtAGlance) => {
       if (estimate.replications > (this.estimate.peek()?.replications ?? 0)) this.estimate.value = estimate;
     };
-    const final = await threads[0].refineEstimate(this.#seed, THREADS, proxy(run), proxy(onEstimate));
+    const final = await threads[0].refineEstimate(this.seed, THREADS, proxy(run), proxy(onEstimate));
     batch(() => {
       this.estimate.value = final;
       this.isFinal.value = true;
@@ -70,7 +70,11 @@ export class LongRunEstimator {
     const asking = new AbortController();
     const exported = await (await startSimulationWorker(this.#design, asking.signal)).exportYaml([]);
     asking.abort();
-    return exported;
+    const command = `quorate run ${EXPORTED_FILE}${seedOption(this.seed)}`.replaceAll(/\s/g, " ");
+    return {
+      ...exported,
+      scenario: `# The playground shows the result of: ${command}\n${exported.scenario}`,
+    };
   }
 
   /** Stops the workers and keeps the current estimate. */

@@ -2,7 +2,7 @@
  * Holds the state of a playground session: the user's choices, edits and injected faults, and the resulting
  * simulations (one `DisplayedSimulation` each).
  */
-import { batch, effect, signal } from "@preact/signals";
+import { batch, computed, effect, signal } from "@preact/signals";
 import {
   endOfFault,
   type InjectedFault,
@@ -16,9 +16,11 @@ import type { PlaygroundDesign } from "../../simulator.ts";
 import { designOf, hasEdits, initialChoicesOf, type SessionChoices, sideLabelsOf } from "./choices.ts";
 import { PlaybackClock } from "./clock.ts";
 import { LongRunEstimator } from "./long-run.ts";
-import { savedWork, saveWork } from "./saved-work.ts";
+import { savedWork, saveWork, type UndoStep } from "./saved-work.ts";
 import { DisplayedSimulation } from "./site.ts";
-import { InvalidDesignError, PAGE_DATA, startSimulationWorker } from "./thread.ts";
+import { editInWorker, InvalidDesignError, PAGE_DATA, startSimulationWorker } from "./thread.ts";
+
+const NO_PROBLEMS: readonly Problem[] = [];
 
 class PlaygroundSession {
   readonly choices = signal(initialChoicesOf(PAGE_DATA.openings[0]));
@@ -33,10 +35,15 @@ class PlaygroundSession {
   readonly draft = signal(this.choices.value.text);
   /** The warnings about the fairness of the comparison on display. */
   readonly comparisonWarnings = signal<readonly string[]>([]);
-  /**
-   * For each user action, the injected faults and the simulated time (in seconds) just before that action.
-   */
-  readonly #undoStack: { readonly faults: readonly InjectedFault[]; readonly time: number }[] = [];
+  /** The problems of the text in the YAML editor, if the user has tried to apply that very text. */
+  readonly draftProblems = computed(() => {
+    const { text, problems } = this.#rejected.value;
+    return text === this.draft.value ? problems : NO_PROBLEMS;
+  });
+  readonly #rejected = signal({ text: "", problems: NO_PROBLEMS });
+  readonly #undoSteps = signal<readonly UndoStep[]>([]);
+  /** The latest edit of a field. Each starts from the text that the previous one has left. */
+  #fieldEdit: Promise<unknown> = Promise.resolve();
   readonly #longRuns = new Map<string, LongRunEstimator>();
   #shown = new AbortController();
   #coming: AbortController | undefined;
@@ -58,14 +65,20 @@ class PlaygroundSession {
 
   /** Opens the first scenario, or the work from before a reload, and saves all later work. */
   async start(): Promise<void> {
-    const saved = savedWork();
+    const saved = await savedWork();
     await this.choose(saved?.choices ?? {});
     batch(() => {
       this.draft.value = saved?.draft ?? this.draft.value;
-      if (saved?.faults.length) this.#change(saved.faults);
+      this.#undoSteps.value = saved?.undoSteps ?? [];
+      if (saved?.faults.length) this.#setFaults(saved.faults);
     });
     effect(() =>
-      saveWork({ choices: this.choices.value, draft: this.draft.value, faults: this.faults.value }),
+      saveWork({
+        choices: this.choices.value,
+        draft: this.draft.value,
+        faults: this.faults.value,
+        undoSteps: this.#undoSteps.value,
+      }),
     );
   }
 
@@ -74,12 +87,35 @@ class PlaygroundSession {
     this.problem.value = (await this.#rebuild(updates))?.message ?? "";
   }
 
-  /** Applies an edit, and returns its problems for the editor to show. */
-  async edit(updates: Partial<SessionChoices>): Promise<readonly Problem[]> {
-    const error = await this.#rebuild(updates);
-    const problems = error instanceof InvalidDesignError ? error.problems : [];
+  /** Simulates the text in the YAML editor. Returns whether it is valid. */
+  async applyDraft(): Promise<boolean> {
+    const text = this.draft.value;
+    const error = await this.#rebuild({ text });
+    const problems = error instanceof InvalidDesignError ? error.problems : NO_PROBLEMS;
     if (error !== undefined && problems.length === 0) this.problem.value = error.message;
-    return problems;
+    this.#rejected.value = { text, problems };
+    return error === undefined;
+  }
+
+  /** Writes `value` at `path` into the text and applies it, or returns the problems that this would cause. */
+  setField(path: string, value: unknown): Promise<readonly Problem[]> {
+    const edit = async (): Promise<readonly Problem[]> => {
+      const text = this.draft.value;
+      const outcome = await editInWorker(designOf({ ...this.choices.value, text }), { [path]: value });
+      if (this.draft.value !== text) return edit();
+      if ("problems" in outcome) return outcome.problems;
+      this.draft.value = outcome.text;
+      void this.applyDraft();
+      return NO_PROBLEMS;
+    };
+    const done = this.#fieldEdit.then(edit, edit);
+    this.#fieldEdit = done;
+    return done;
+  }
+
+  discardEdits(): void {
+    this.draft.value = initialChoicesOf(this.choices.value.opening).text;
+    void this.applyDraft();
   }
 
   /**
@@ -153,16 +189,18 @@ class PlaygroundSession {
 
   /** Undoes the most recent action and moves to the time just before it. */
   undo(): void {
-    const before = this.#undoStack.pop();
+    const before = this.#undoSteps.value.at(-1);
     if (before === undefined) return;
     batch(() => {
+      this.#undoSteps.value = this.#undoSteps.value.slice(0, -1);
       this.#setFaults(before.faults);
       this.clock.seek(before.time);
     });
   }
 
   #change(faults: readonly InjectedFault[]): void {
-    this.#undoStack.push({ faults: this.faults.value, time: this.clock.time.value });
+    const step = { faults: this.faults.value, time: this.clock.time.value };
+    this.#undoSteps.value = [...this.#undoSteps.value, step];
     this.#setFaults(faults);
   }
 
@@ -177,10 +215,7 @@ class PlaygroundSession {
     ended: AbortSignal,
   ): Promise<DisplayedSimulation> {
     const { history, isQuiet } = choices;
-    const thread = await startSimulationWorker(
-      isQuiet ? { ...design, patch: { ...design.patch, only: "script", script: null } } : design,
-      ended,
-    );
+    const thread = await startSimulationWorker({ ...design, isQuiet }, ended);
     const begun = await thread.begin(history);
     const key = keyOf(design, choices);
     const longRun = this.#longRuns.get(key) ?? new LongRunEstimator(design, history.seed, this.clock);
@@ -194,7 +229,7 @@ class PlaygroundSession {
     this.#shown = life;
     this.choices.value = choices;
     this.sites.value = sites;
-    if (isNew) this.#undoStack.length = 0;
+    if (isNew) this.#undoSteps.value = [];
     if (isNew) this.draft.value = choices.text;
     this.#setFaults(isNew ? [] : this.faults.value);
     this.clock.seek(isNew ? choices.opening.at : this.clock.time.value);

@@ -68,6 +68,12 @@ export class DisplayedSimulation {
   readonly eventCount = computed(() =>
     countWithKeyAtMost(this.recorded.value.narrative.events, this.#clock.time.value, ({ time }) => time),
   );
+  /** The names of the services that lack CPU or memory at the playback time. */
+  readonly degraded = computed(() => {
+    const { events, degradations } = this.recorded.value.narrative;
+    const time = events[this.eventCount.value - 1]?.time ?? 0;
+    return degradations.filter(({ from, to }) => from <= time && time < to).map(({ part }) => part);
+  });
   /**
    * The blast radius of each component if it failed at the current playback time. It covers only the
    * components whose failure has been simulated so far.

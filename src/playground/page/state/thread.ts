@@ -2,7 +2,7 @@
 import { type Remote, wrap } from "comlink";
 import type { Problem } from "../../../scenario/load/problems.ts";
 import type { PlaygroundPageData } from "../../contents.ts";
-import type { PlaygroundDesign, PlaygroundSimulator } from "../../simulator.ts";
+import type { EditOutcome, PlaygroundDesign, PlaygroundSimulator } from "../../simulator.ts";
 
 /** The data that `quorate play` embedded in the page: the initial views and the worker's source code. */
 export const PAGE_DATA: PlaygroundPageData = JSON.parse(document.getElementById("contents")!.textContent);
@@ -42,4 +42,16 @@ export function startSimulationWorker(
       );
     new Simulator(design).catch(explain).then(resolve, reject);
   });
+}
+
+/** Returns the outcome of `PlaygroundSimulator.edit`, from a worker of its own. */
+export async function editInWorker(
+  ...args: Parameters<typeof PlaygroundSimulator.edit>
+): Promise<EditOutcome> {
+  const worker = new Worker(SCRIPT);
+  try {
+    return await wrap<typeof PlaygroundSimulator>(worker).edit(...args);
+  } finally {
+    worker.terminate();
+  }
 }

@@ -1,4 +1,5 @@
 /** Renders the scenario editor, which has fields for common settings and the full YAML. */
+
 import { signal, useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { EditableSetting } from "../../../analysis/interactive/editable-settings.ts";
@@ -7,34 +8,30 @@ import type { Problem } from "../../../scenario/load/problems.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { hasEdits } from "../state/choices.ts";
 import { session } from "../state/session.ts";
+import { DiscardDialog } from "./dialog.tsx";
 import { DownloadScenarioButton } from "./download.tsx";
 import { YamlEditor } from "./yaml-editor.tsx";
-
-const NO_PROBLEMS: readonly Problem[] = [];
 
 /** Whether the editor shows the YAML instead of the fields. It stays set while the editor is closed. */
 const showsYaml = signal(false);
 
 export function ScenarioEditor() {
   const choices = session.choices.value;
-  const problems = useSignal(NO_PROBLEMS);
-  // A new key clears the rejected texts of the fields.
-  const discards = useSignal(0);
-  const isTyped = session.draft.value !== choices.text;
+  const isDiscarding = useSignal(false);
+  const isTyped = session.draft.value !== (session.pending.value ?? choices).text;
+  const isRejected = session.draftProblems.value.length > 0;
   const apply = async (): Promise<boolean> => {
-    problems.value = await session.edit({ text: session.draft.value });
-    if (problems.value.length > 0) showsYaml.value = true;
-    return session.choices.value.text === session.draft.value;
+    const isValid = await session.applyDraft();
+    if (!isValid) showsYaml.value = true;
+    return isValid;
   };
-  const discard = () => {
-    const { text } = choices.opening.written;
-    session.draft.value = text;
-    problems.value = NO_PROBLEMS;
-    discards.value++;
-    void session.choose({ text, changes: {} });
+  const setDiscarding = (value: boolean) => () => {
+    isDiscarding.value = value;
   };
   const exported = async (): Promise<ExportedYaml | undefined> =>
-    !isTyped || (await apply()) ? session.sites.value[0].longRun.exported() : undefined;
+    session.draft.value === choices.text || (await apply())
+      ? session.sites.value[0].longRun.exported()
+      : undefined;
   return (
     <section class={showsYaml.value ? "changes wide" : "changes"} aria-label="Edit scenario">
       <p class="buttons">
@@ -50,33 +47,45 @@ export function ScenarioEditor() {
             {label}
           </button>
         ))}
-        {isTyped && <span class="warn">The YAML has changes that are not applied.</span>}
+        {isTyped && (
+          <span class="warn">
+            The YAML has {isRejected ? "errors, and is" : "changes that are"} not applied.
+          </span>
+        )}
       </p>
-      {showsYaml.value ? <Yaml problems={problems.value} /> : <Fields key={discards.value} />}
+      {showsYaml.value ? <Yaml problems={session.draftProblems.value} /> : <Fields />}
       <p class="buttons">
         {isTyped && (
           <button type="button" class="main" onClick={apply}>
             Apply YAML
           </button>
         )}
-        <button type="button" disabled={!isTyped && !hasEdits(choices)} onClick={discard}>
+        <button type="button" disabled={!isTyped && !hasEdits(choices)} onClick={setDiscarding(true)}>
           Discard edits
         </button>
         <DownloadScenarioButton exported={exported} />
       </p>
+      {isDiscarding.value && (
+        <DiscardDialog
+          title="Discard your edits?"
+          label="Discard"
+          onDiscard={() => session.discardEdits()}
+          onClose={setDiscarding(false)}
+        >
+          That restores the original text of {choices.opening.name}. Injected failures stay.
+        </DiscardDialog>
+      )}
     </section>
   );
 }
 
 function Yaml({ problems }: { readonly problems: readonly Problem[] }) {
-  const overridden = Object.keys(session.choices.value.changes);
   const onInput = (text: string) => {
     session.draft.value = text;
   };
   return (
     <>
       <YamlEditor text={session.draft.value} problems={problems} onInput={onInput} />
-      {overridden.length > 0 && <p class="quiet">Your fields override {overridden.join(", ")}.</p>}
       {problems.length > 0 && (
         <ul class="problems" role="alert">
           {problems.map(({ file, line, column, path, message, included }) => (
@@ -108,32 +117,31 @@ function Fields() {
 }
 
 function Field({ setting: { label, path, value, choices } }: { readonly setting: EditableSetting }) {
-  const wanted = session.pending.value?.changes[path];
-  const isChanged = Object.hasOwn(session.choices.value.changes, path);
-  // Preserve text that is being typed when an edit to another field causes a re-render.
+  // Preserve text that is being typed or applied when an edit to another field causes a re-render.
   const typed = useRef<string | undefined>(undefined);
-  const rejected = useSignal<{ text: string; message: string } | undefined>(undefined);
+  const latest = useSignal<{ text: string; draft: string; error?: string } | undefined>(undefined);
+  const entered = latest.value?.draft === session.draft.value ? latest.value : undefined;
+  const error = entered?.error;
+  const isShown = error !== undefined || session.draft.value !== session.choices.value.text;
   const textOf = ({ currentTarget }: Event) => (currentTarget as HTMLInputElement).value;
   const field = {
     id: path,
-    value: typed.current ?? (wanted === undefined ? (rejected.value?.text ?? value) : String(wanted ?? "")),
-    "aria-invalid": rejected.value !== undefined,
+    value: typed.current ?? (entered && isShown ? entered.text : value),
+    "aria-invalid": error !== undefined,
     onInput: (event: Event) => {
       typed.current = textOf(event);
     },
     onChange: async (event: Event) => {
       const text = textOf(event);
-      typed.current = undefined;
-      const { changes } = session.pending.value ?? session.choices.value;
-      const [problem] = await session.edit({ changes: { ...changes, [path]: scenarioValueOf(text.trim()) } });
-      rejected.value = problem && {
-        text,
-        message: problem.path === path ? problem.message : `${problem.path}: ${problem.message}`,
-      };
+      typed.current = text;
+      const [problem] = await session.setField(path, scenarioValueOf(text.trim()));
+      if (typed.current === text) typed.current = undefined;
+      const place = problem?.path === path ? "" : `${problem?.path || `line ${problem?.line}`}: `;
+      latest.value = { text, draft: session.draft.value, error: problem && place + problem.message };
     },
   };
   return (
-    <p class={isChanged ? "knob changed" : "knob"} title={path}>
+    <p class="knob" title={path}>
       <label for={path}>{label}</label>
       {choices === undefined ? (
         <input type="text" {...field} />
@@ -146,9 +154,9 @@ function Field({ setting: { label, path, value, choices } }: { readonly setting:
           ))}
         </select>
       )}
-      {rejected.value && (
+      {error !== undefined && (
         <span class="bad" role="alert">
-          Not applied: {rejected.value.message}
+          Not applied: {error}
         </span>
       )}
     </p>

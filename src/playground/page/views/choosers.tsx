@@ -7,7 +7,7 @@ import { BASELINE_LABEL, initialChoicesOf, type SessionChoices, sideLabelsOf } f
 import { session } from "../state/session.ts";
 import type { DisplayedSimulation } from "../state/site.ts";
 import { PAGE_DATA } from "../state/thread.ts";
-import { Dialog } from "./dialog.tsx";
+import { DiscardDialog } from "./dialog.tsx";
 
 /**
  * The number of replications offered in the Timeline drop-down list, in addition to the replication that the
@@ -61,17 +61,14 @@ function ScenarioChooser({ current }: { readonly current: InitialView }) {
     <>
       <Chooser label="Scenario" options={options} choose={choose} />
       {wanted !== undefined && (
-        <Dialog title={`Open ${wanted.opening?.name}?`} onClose={close}>
-          <p>That discards your edits and injected failures in {current.name}.</p>
-          <p class="buttons">
-            <button type="submit" class="main">
-              Keep working
-            </button>
-            <button type="submit" onClick={() => session.choose(wanted)}>
-              Discard and open
-            </button>
-          </p>
-        </Dialog>
+        <DiscardDialog
+          title={`Open ${wanted.opening?.name}?`}
+          label="Discard and open"
+          onDiscard={() => session.choose(wanted)}
+          onClose={close}
+        >
+          That discards your edits and injected failures in {current.name}.
+        </DiscardDialog>
       )}
     </>
   );

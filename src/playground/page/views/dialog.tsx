@@ -32,6 +32,28 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   );
 }
 
+interface DiscardProps extends DialogProps {
+  readonly label: string;
+  readonly onDiscard: () => void;
+}
+
+/** Asks before the user's work is discarded. `children` say what would be lost. */
+export function DiscardDialog({ label, onDiscard, children, ...dialog }: DiscardProps) {
+  return (
+    <Dialog {...dialog}>
+      <p>{children}</p>
+      <p class="buttons">
+        <button type="submit" class="main">
+          Keep working
+        </button>
+        <button type="submit" onClick={onDiscard}>
+          {label}
+        </button>
+      </p>
+    </Dialog>
+  );
+}
+
 /**
  * A hook that calls `request` whenever the key `question` changes. Returns the result, or undefined while the
  * result for the current key is pending.

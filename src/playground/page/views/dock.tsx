@@ -2,11 +2,17 @@
  * Renders the playground's footer: the clock and playback controls, a close-up of the current incident, and
  * an overview of the whole timeline.
  */
+
 import { computed } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import { downtimeByServiceText, incidentHeading } from "../../../report/narrative/incident-narrative.ts";
+import {
+  DRAIN_CAUSE,
+  downtimeByServiceText,
+  incidentHeading,
+} from "../../../report/narrative/incident-narrative.ts";
 import { IncidentChart, timeScaleOf } from "../../../report/timeline/close-up.tsx";
 import { TimelineOverview, type TimelineOverviewRow } from "../../../report/timeline/overview.tsx";
+import { SLOWDOWN_LEAD_SECONDS } from "../../../report/timeline/time-scale.ts";
 import { formatSimTimeToTenthSecond } from "../../../text/format/day-time.ts";
 import { formatCountWithNoun, formatExpectedCount } from "../../../text/format/format.ts";
 import { jumpToOutage } from "../keys.ts";
@@ -18,9 +24,16 @@ const SPEEDS = [0.5, 1, 3, 10, 30];
 const now = computed(() => formatSimTimeToTenthSecond(clock.time.value));
 const pace = computed(() => {
   if (clock.isWaiting.value || session.pending.value !== undefined) return "simulating …";
+  if (clock.pausedFor.value !== "") return `paused, because ${clock.pausedFor.value} went down`;
   return clock.rate.value > 0
     ? `(${formatExpectedCount(Number(clock.rate.value.toPrecision(2)))}× real time)`
     : "";
+});
+
+/** The close-up ends with the recovery, unless playback has gone beyond it. */
+const chartEnd = computed(() => {
+  const settled = Math.max(...clock.segments.value.map((segment) => segment?.settled ?? 0));
+  return clock.time.value > settled + 2 * SLOWDOWN_LEAD_SECONDS ? Infinity : settled;
 });
 
 export function PlaybackFooter() {
@@ -99,13 +112,19 @@ function Control({
 function IncidentCloseUp() {
   const sites = session.sites.value;
   const segments = clock.segments.value;
-  const courses = segments.flatMap((segment, i) =>
-    segment === undefined
-      ? []
-      : { ...segment, name: sites.length > 1 ? comparisonLabelOf(sites[i]) : undefined },
-  );
+  const end = chartEnd.value;
   // Memoize the view, because newly recorded events rarely belong to the incident on display.
   return useMemo(() => {
+    const courses = segments.flatMap((segment, i) =>
+      segment === undefined
+        ? []
+        : {
+            ...segment,
+            events: segment.events.filter(({ time }) => time <= end),
+            outages: segment.outages.filter(({ from }) => from <= end),
+            name: sites.length > 1 ? comparisonLabelOf(sites[i]) : undefined,
+          },
+    );
     if (courses.length === 0)
       return <p class="at-hand quiet">No failure yet. Playback slows down when one occurs.</p>;
     const timeScale = timeScaleOf(courses);
@@ -117,13 +136,13 @@ function IncidentCloseUp() {
           lanes={courses.length > 1 ? { outages: 2, faults: 0 } : { outages: 3, faults: 1 }}
         />
         <Playhead
-          label={`Position in the current failure (${incidentHeading(courses[0])})`}
+          label={`Position in the current incident (${incidentHeading(courses[0])})`}
           shareOf={(time) => timeScale.positionOf(time) / timeScale.length}
           go={(share) => clock.scrub(timeScale.timeAt(share * timeScale.length))}
         />
       </div>
     );
-  }, [segments[0], segments[1], String(courses.map(({ events }) => events.length))]);
+  }, [segments[0], segments[1], end, String(segments.map((segment) => segment?.events.length))]);
 }
 
 function FullTimeline() {
@@ -131,6 +150,7 @@ function FullTimeline() {
   const [horizon, until] = [clock.horizon.value, clock.until.value];
   const narratives = sites.map(({ recorded }) => recorded.value.narrative);
   const { segments } = narratives[0];
+  const drains = segments.filter(({ cause }) => cause === DRAIN_CAUSE).length;
   const rows: TimelineOverviewRow[] = [
     ...sites.map((site, i) => ({
       name: `outages on ${comparisonLabelOf(site)}`,
@@ -147,7 +167,8 @@ function FullTimeline() {
     <div class="whole">
       <p title={downtimes.join("\n")}>
         <b>{until < horizon ? "Simulated so far:" : "Full timeline:"}</b>{" "}
-        {formatCountWithNoun(segments.length, "failure")}; {downtimes.join("; ")}
+        {formatCountWithNoun(segments.length - drains, "failure")}
+        {drains > 0 && ` and ${formatCountWithNoun(drains, "drain")}`}; {downtimes.join("; ")}
       </p>
       <div class="strip">
         <TimelineOverview rows={rows} horizon={horizon} until={until} />

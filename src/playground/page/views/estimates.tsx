@@ -1,5 +1,7 @@
 /** Renders the result that `quorate run` gives for a scenario. Injected faults do not affect it. */
+
 import { useSignal } from "@preact/signals";
+import { seedOption } from "../../../analysis/interactive/export-yaml.ts";
 import { type Cell, withNoBreakSpaces } from "../../../report/document/document.ts";
 import { BlockViews } from "../../../report/document/html-blocks.tsx";
 import type { ServiceAtAGlance } from "../../../report/views/run/glance.ts";
@@ -79,7 +81,8 @@ export function Headline({ site }: { readonly site: DisplayedSimulation }) {
 
 function Progress({ longRun }: { readonly longRun: LongRunEstimator }) {
   const { replications = 0 } = longRun.estimate.value ?? {};
-  if (longRun.isFinal.value) return `${formatCount(replications)} replications, same result as quorate run`;
+  if (longRun.isFinal.value)
+    return `${formatCount(replications)} replications, same result as quorate run${seedOption(longRun.seed)}`;
   if (!longRun.isWorking.value)
     return (
       <button type="button" onClick={() => longRun.start()}>

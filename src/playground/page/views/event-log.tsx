@@ -3,11 +3,12 @@
  * incidents. It also warns if losing some component would cause worse service outages now than at time 0.
  */
 
-import { useComputed } from "@preact/signals";
+import { useComputed, useSignal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { withNoBreakSpaces } from "../../../report/document/document.ts";
 import { type EventLine, mergedEventLines } from "../../../report/narrative/event-text.ts";
 import {
+  DRAIN_CAUSE,
   downtimeByServiceText,
   type IncidentSegment,
   incidentHeading,
@@ -126,25 +127,30 @@ function NextFailureButton({ site }: SiteProps) {
   if (next === undefined) return null;
   return (
     <button type="button" class="main" onClick={() => clock.watch(next.start)}>
-      Play the next failure
+      Play the next {next.cause === DRAIN_CAUSE ? "drain" : "failure"}
     </button>
   );
 }
 
 function IncidentLog({ site, segment }: SiteProps & { readonly segment: IncidentSegment }) {
-  const { start, events, outages } = segment;
+  const { start, settled, events } = segment;
+  const showsAll = useSignal(false);
   const count = useComputed(() =>
     countWithKeyAtMost(events, Math.min(clock.time.value, site.recorded.value.until), ({ time }) => time),
   ).value;
   const lines = useMemo(() => mergedEventLines(events.slice(0, count), start), [count]);
-  const isOver = count === events.length && outages.every(({ to }) => to < Infinity);
+  const shown = showsAll.value ? lines : lines.slice(-LINES_MAX);
+  const latest = events[count - 1]?.time ?? -Infinity;
+  const outages = segment.outages.filter(({ from }) => from <= latest);
+  const isOver = latest >= settled && outages.every(({ to }) => to <= latest);
   const article = useRef<HTMLElement>(null);
   // Keep the newest line visible. Avoid scrollIntoView, which would scroll the diagram off a phone's screen.
   useEffect(() => {
     const [content, panel] = [article.current!, article.current!.parentElement!];
-    const observer = new ResizeObserver(() =>
-      panel.scrollTo({ top: content.offsetHeight - panel.clientHeight }),
-    );
+    const observer = new ResizeObserver(() => {
+      if (!showsAll.peek() || clock.isPlaying.peek())
+        panel.scrollTo({ top: content.offsetHeight - panel.clientHeight });
+    });
     for (const element of [content, panel]) observer.observe(element);
     return () => observer.disconnect();
   }, []);
@@ -155,22 +161,30 @@ function IncidentLog({ site, segment }: SiteProps & { readonly segment: Incident
         {count === 0 && "Starts at "}
         {formatSimTimeToTenthSecond(start)}
       </p>
-      {lines.length > LINES_MAX && (
-        <p class="quiet">{formatCountWithNoun(lines.length - LINES_MAX, "earlier line")} omitted</p>
+      {shown.length < lines.length && (
+        <button
+          type="button"
+          class="link"
+          onClick={() => {
+            showsAll.value = true;
+          }}
+        >
+          Show {formatCountWithNoun(lines.length - shown.length, "earlier line")}
+        </button>
       )}
       <ol class="lines">
-        {groupByKey(lines.slice(-LINES_MAX), ({ time }) =>
-          formatDuration(Math.round(10 * (time - start)) / 10),
-        ).map(([offset, simultaneous]) => (
-          <li key={offset}>
-            <span class="quiet">+{offset}</span>
-            <div>
-              {simultaneous.map((line) => (
-                <Line key={line.text} line={line} />
-              ))}
-            </div>
-          </li>
-        ))}
+        {groupByKey(shown, ({ time }) => formatDuration(Math.round(10 * (time - start)) / 10)).map(
+          ([offset, simultaneous]) => (
+            <li key={offset}>
+              <span class="quiet">+{offset}</span>
+              <div>
+                {simultaneous.map((line) => (
+                  <Line key={line.text} line={line} />
+                ))}
+              </div>
+            </li>
+          ),
+        )}
       </ol>
       {isOver && (
         <p class={outages.length > 0 ? "outcome bad" : "outcome good"}>
@@ -204,7 +218,7 @@ function EarlierIncidents({ site, current }: SiteProps & { readonly current: Inc
   if (earlier.length === 0) return null;
   return (
     <>
-      <h2>Other recent failures</h2>
+      <h2>Other recent incidents</h2>
       <ol class="lines">
         {earlier.map((segment) => (
           <li key={segment}>

@@ -7,6 +7,7 @@ import { useRef } from "preact/hooks";
 import { EXPORTED_FILE } from "../../../analysis/interactive/export-yaml.ts";
 import {
   type InjectedFault,
+  isWithinHorizon,
   scriptSecondsFromMilliseconds,
 } from "../../../analysis/interactive/injected-faults.ts";
 import { formatSimTimeToMinute } from "../../../text/format/day-time.ts";
@@ -68,6 +69,7 @@ function FaultItem({ site, fault }: { readonly site: DisplayedSimulation; readon
       </button>
       <span>
         {part} {site.plan.fullNames.includes(part) ? what : "does not exist in this configuration"}
+        {!isWithinHorizon(fault, site.plan.model.horizon) && ", but only after the horizon"}
       </span>
       {isActive.value && (
         <button type="button" aria-label={`Repair ${part}`} onClick={() => session.repair(fault)}>

@@ -34,6 +34,7 @@ export function PlaygroundPage() {
         >
           Edit scenario
         </button>
+        {hasEdits(session.choices.value) && <b class="edited">edited</b>}
         <Problem />
         <HeaderWarning text={session.choices.value.opening.warning} />
         {session.comparisonWarnings.value.map((warning) => (
@@ -76,6 +77,7 @@ function Pane({ site }: { readonly site: DisplayedSimulation }) {
   const down = servicesDownText(plan, moment);
   const live = {
     since: (service: number) => <Since site={site} service={service} />,
+    degraded: site.degraded.value,
     answer: (service: number) => <ServiceEstimate site={site} service={service} />,
     pointed: pointed.value,
     point: (service: number | undefined) => {
@@ -84,11 +86,7 @@ function Pane({ site }: { readonly site: DisplayedSimulation }) {
   };
   return (
     <section class="pane" aria-label={comparisonLabelOf(site)}>
-      {session.sites.value.length > 1 && (
-        <h2>
-          {comparisonLabelOf(site)} {hasEdits(session.choices.value) && <small>with your edits</small>}
-        </h2>
-      )}
+      {session.sites.value.length > 1 && <h2>{comparisonLabelOf(site)}</h2>}
       <ServiceTiles plan={plan} moment={moment} live={live} />
       <Headline site={site} />
       <p class="unseen" role="status">
