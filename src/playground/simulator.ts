@@ -49,8 +49,8 @@ export class PlaygroundSimulator {
   /** Compiles `design`. Throws a ScenarioError if it is invalid. */
   constructor(design: PlaygroundDesign) {
     const own = readWithPatch(design, design.isQuiet ? { only: "script", script: null } : {});
-    this.#resolved = design.platform === undefined ? own : readScenario(translatedTo(design.platform, own));
-    this.#model = compile(this.#resolved);
+    [this.#resolved, this.#model] =
+      design.platform === undefined ? [own, compile(own)] : translatedTo(design.platform, own);
     this.#simulators = new DesignSimulators({ model: this.#model });
   }
 

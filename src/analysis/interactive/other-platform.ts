@@ -2,9 +2,11 @@
 
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import type { Model } from "../../model/model.ts";
-import type { ReloadableScenario } from "../../model/uncertainty/uncertain-parameters.ts";
+import { compile } from "../../scenario/compile/compile.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { writtenEntriesOf } from "../../scenario/load/load.ts";
+import { readScenario, writtenEntriesOf } from "../../scenario/load/load.ts";
+import { errorFromDiagnostics, ScenarioError } from "../../scenario/load/problems.ts";
+import { parseKeyPath } from "../../scenario/paths.ts";
 import { TRANSLATE_KEY } from "../../scenario/translation/translate.ts";
 
 /** Returns the platform of the first cluster with VMs on physical hosts, and those to compare it with. */
@@ -21,12 +23,25 @@ export function platformChoicesOf({ clusters, hosts }: Model): { platform?: stri
   };
 }
 
-/** Translates the scenario with its variant and edits, which may not suit `platform` as they are. */
-export function translatedTo(platform: string, resolved: ResolvedScenario): ReloadableScenario {
-  return {
-    ...resolved.asWritten,
-    text: JSON.stringify(writtenEntriesOf(resolved)),
-    variant: undefined,
-    overrides: { [TRANSLATE_KEY]: platform },
-  };
+/**
+ * Translates the scenario with its variant, which may not suit `platform` as it is. An error points into the
+ * scenario's own text.
+ */
+export function translatedTo(platform: string, resolved: ResolvedScenario): [ResolvedScenario, Model] {
+  try {
+    const translated = readScenario({
+      ...resolved.asWritten,
+      text: JSON.stringify(writtenEntriesOf(resolved)),
+      variant: undefined,
+      overrides: { [TRANSLATE_KEY]: platform },
+    });
+    return [translated, compile(translated)];
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    const diagnostics = error.problems.map(({ path, message }) => ({
+      path: path === "" ? [] : parseKeyPath(path),
+      message: `on ${platform}, ${message}`,
+    }));
+    throw errorFromDiagnostics(resolved.source, diagnostics);
+  }
 }

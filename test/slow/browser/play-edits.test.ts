@@ -99,7 +99,7 @@ describe.each(BROWSERS)("in %s", (name) => {
     await page.reload();
     await sees("hgroup", "5 hosts");
     await press("Undo");
-    await sees(".acts li", /^[^\n]*host-01 failed for 1 min$/);
+    await sees(".acts li", /^[^\n]*host-01 failed for 1 minRepair$/);
     await press("Edit scenario");
     await press("YAML");
     expect(await yaml()).toBe(work.draft.replace("count: 4", "count: 5"));
@@ -168,6 +168,10 @@ describe.each(BROWSERS)("in %s", (name) => {
     await playsToEnd();
     expect(await textOf(".clock")).toMatch(/^day 0 /);
     await sees("article", /loses? quorum.*rebuilt/);
+    await press("Edit scenario");
+    expect((await page.locator(".log").boundingBox()).height).toBeGreaterThan(300);
+    const state = page.locator(".state-and-faults");
+    expect(await state.evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBe(0);
     // The remaining host lacks CPU at each daily peak.
     await press("Play");
     await sees(".pace", /paused, because \S+ went down/);

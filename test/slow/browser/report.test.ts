@@ -252,3 +252,10 @@ function brightness(color: string): number {
   const [red, green, blue] = (color.match(/[\d.]+/g) ?? []).map(Number);
   return (red + green + blue) / (3 * 255);
 }
+
+test.skipIf(isMissing)("on a narrow screen, the root causes keep a visible heading", async () => {
+  const box = await withPage(PAGES.run, NARROW, ({ page }) =>
+    page.locator(`${ROOT_CAUSES} caption`).first().boundingBox(),
+  );
+  expect(box.height).toBeGreaterThan(10);
+});

@@ -91,3 +91,11 @@ test("the script can refer to a domain that has the same name as a group of host
   ]);
   expect(compile(parseScenario(scenario, "t.yaml")).script.at(-1)?.part.kind).toBe("domain");
 });
+
+test("an error on another platform points into the user's text", () => {
+  const small = design("harvester-three-nodes", { platform: "vsphere" });
+  const line = 1 + small.text.split("\n").indexOf("    instances:");
+  expect(PlaygroundSimulator.problemsOf(small)).toMatchObject([
+    { line, message: expect.stringMatching(/^on vsphere, .* are reserved/) },
+  ]);
+});

@@ -49,12 +49,12 @@ export function EventLog({ site }: SiteProps) {
         <NextFailureButton site={site} />
         <BlastRadiusWarning site={site} />
       </div>
-      <div tabIndex={0}>
+      <div class="state-and-faults" tabIndex={0}>
         <InjectedFaults site={site} />
         <CurrentState site={site} />
         {isAsRun && opening.why !== undefined && <p class="quiet">{opening.why}</p>}
       </div>
-      <div tabIndex={0}>
+      <div class="log" tabIndex={0}>
         {segment !== undefined && <IncidentLog key={segment} segment={segment} site={site} />}
         <EarlierIncidents site={site} current={segment} />
         <p class="quiet keys">{KEYBOARD_HELP}</p>
