@@ -1,10 +1,10 @@
 /** `quorate init`: writes a starter scenario, or copies a bundled example or sample input files. */
+
 import { type Command, Option } from "commander";
-import pc from "picocolors";
 import type { Platform } from "../catalog/platforms/index.ts";
 import { code, text } from "../report/document/document.ts";
 import { renderBlocksForTerminal } from "../report/document/terminal.ts";
-import { terminalAppearanceOf, terminalWidthOf } from "../report/terminal/appearance.ts";
+import { NO_COLORS, terminalAppearanceOf, terminalWidthOf } from "../report/terminal/appearance.ts";
 import { createdScenarioView } from "../report/views/init.ts";
 import { quoteForShell } from "../text/shell-word.ts";
 import { UsageError } from "../usage-error.ts";
@@ -96,7 +96,7 @@ async function missingPlatformMessage(known: readonly Platform[], path: string |
   // This text becomes an error message. Turn colors off, because `printError` would show the color codes as
   // literal text.
   return renderBlocksForTerminal(blocks, {
-    colors: pc.createColors(false),
+    colors: NO_COLORS,
     width: terminalWidthOf(process.stderr),
   }).trimEnd();
 }

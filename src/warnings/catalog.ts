@@ -459,10 +459,7 @@ function singlePoints(points: WarningParts): string {
   return `${names(points)} ${points.length === 1 ? "is a single point" : "are single points"} of failure`;
 }
 
-/**
- * Returns the name of the service or set of services with which a statistical warning's message begins.
- * Users' scripts select warnings by this prefix, so its format must not change.
- */
+/** Returns the name of the service or set of services with which a statistical warning's message begins. */
 function subject(services: WarningParts, { set, set_size }: SampleFigures): string {
   return set === undefined ? names(services) : `${set} (${services.length} of ${set_size} services)`;
 }

@@ -1,7 +1,7 @@
-import pc from "picocolors";
 import { expect, test } from "vitest";
 import { ALL_PLATFORMS } from "../../src/catalog/platforms/index.ts";
 import { renderTerminal } from "../../src/report/document/terminal.ts";
+import { NO_COLORS } from "../../src/report/terminal/appearance.ts";
 import { platformView } from "../../src/report/views/catalog.ts";
 import { expectedOneOfText } from "../../src/text/nearest.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
@@ -40,7 +40,7 @@ test("prints a platform's choices, options and defaults with their sources, in 8
 });
 
 test.each(ALL_PLATFORMS)("the description of $name is complete and fits 80 columns", (platform) => {
-  const output = renderTerminal(platformView(platform), { colors: pc.createColors(false), width: 80 });
+  const output = renderTerminal(platformView(platform), { colors: NO_COLORS, width: 80 });
   expect(output.split("\n").filter(({ length }) => length > 80)).toEqual([]);
   expect(output).not.toMatch(/undefined|\[object|\w\.\.\s/);
 });

@@ -3,10 +3,19 @@
  * terminal and the other a pipe.
  */
 import type { WriteStream } from "node:tty";
-import pc from "picocolors";
+import { styleText } from "node:util";
 import { markEscapeCodesTrusted } from "./trusted-codes.ts";
 
-export type Colors = ReturnType<typeof pc.createColors>;
+const STYLES = ["bold", "dim", "green", "red", "yellow"] as const;
+type Style = (typeof STYLES)[number];
+
+export type Colors = Readonly<Record<Style, (text: string) => string>>;
+
+function colorsWith(paint: (style: Style, text: string) => string): Colors {
+  return Object.fromEntries(STYLES.map((style) => [style, (text: string) => paint(style, text)])) as Colors;
+}
+
+export const NO_COLORS = colorsWith((_, text) => text);
 
 /** The colors and the line width, in characters, with which to render terminal output. */
 export interface TerminalAppearance {
@@ -20,7 +29,7 @@ const WIDTH_UNKNOWN = 80;
 const WIDTH_MAX = 110;
 
 /** A summary is fitted to this terminal, so that its content is the same on every other. */
-export const STANDARD_TERMINAL: TerminalAppearance = { colors: pc.createColors(false), width: WIDTH_UNKNOWN };
+export const STANDARD_TERMINAL: TerminalAppearance = { colors: NO_COLORS, width: WIDTH_UNKNOWN };
 
 type Stream = Pick<WriteStream, "isTTY" | "columns">;
 
@@ -29,18 +38,14 @@ export function colorsOf(stream: Stream): Colors {
   const { NO_COLOR, FORCE_COLOR, TERM } = process.env;
   const isForced = Boolean(FORCE_COLOR) && FORCE_COLOR !== "0";
   const hasColors = !NO_COLOR && (isForced || (stream.isTTY === true && TERM !== "dumb"));
-  return hasColors ? trustedColors() : pc.createColors(false);
+  return hasColors ? colorsWith(withTrustedStyle) : NO_COLORS;
 }
 
-/** Returns color functions whose escape codes are marked as trusted, so that they are not sanitized. */
-function trustedColors(): Colors {
-  const { isColorSupported, ...paints } = pc.createColors(true);
-  const marked = Object.entries(paints).map(([name, paint]) => {
-    const [open, close] = markEscapeCodesTrusted(paint(" ")).split(" ");
-    // A nested color's closing code also ends the outer color, so reopen the outer color after it.
-    return [name, (text: unknown) => `${open}${String(text).replaceAll(close, close + open)}${close}`];
-  });
-  return { isColorSupported, ...Object.fromEntries(marked) };
+/** Styles `text` with escape codes that are marked as trusted, so that they are not sanitized. */
+function withTrustedStyle(style: Style, text: string): string {
+  const [open, close] = markEscapeCodesTrusted(styleText(style, " ", { validateStream: false })).split(" ");
+  // A nested color's closing code also ends the outer color, so reopen the outer color after it.
+  return `${open}${text.replaceAll(close, close + open)}${close}`;
 }
 
 export function terminalWidthOf(stream: Stream): number {

@@ -1,9 +1,10 @@
 /** Tests that the playground, `replay` and `backtest` begin their replications as `run` does. */
-import pc from "picocolors";
+
 import { expect, test } from "vitest";
 import { PlaybackRecorder } from "../../../src/analysis/interactive/recorder.ts";
 import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { IncidentNarrator } from "../../../src/report/narrative/incident-narrative.ts";
+import { NO_COLORS } from "../../../src/report/terminal/appearance.ts";
 import { replayText } from "../../../src/report/views/replay.ts";
 import { simulateReplayOverview } from "../../../src/runner/replay/replay.ts";
 import { DAY, YEAR } from "../../../src/text/units.ts";
@@ -34,12 +35,7 @@ test("the playground shows the outages of a replication that begins with one", (
 test("a replay says which incident began in the warm-up", () => {
   const overview = simulateReplayOverview(HALF_DOWN, BEGINS_DOWN);
   const selection = selectForReplay(HALF_DOWN, BEGINS_DOWN, overview, { all: true }, TEXT_INCIDENT_LIMITS);
-  const shown = replayText(
-    HALF_DOWN,
-    selection,
-    { notes: [] },
-    { colors: pc.createColors(false), width: 80 },
-  );
+  const shown = replayText(HALF_DOWN, selection, { notes: [] }, { colors: NO_COLORS, width: 80 });
   expect(shown.match(/^Incident #/gm).length).toBeGreaterThan(1);
   expect(shown.match(/^Warm-up: /gm)).toHaveLength(1);
 });

@@ -2,19 +2,19 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseHTML } from "linkedom";
-import picocolors from "picocolors";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { BatchManifest } from "../../../src/metrics/estimates/manifest.ts";
 import { renderHtml } from "../../../src/report/document/html.tsx";
 import { renderBlocksForTerminal, renderTerminal } from "../../../src/report/document/terminal.ts";
 import { type BatchReportData, readBatchData } from "../../../src/report/read/batch.ts";
+import { NO_COLORS } from "../../../src/report/terminal/appearance.ts";
 import { batchDocument } from "../../../src/report/views/batch/page.ts";
 import { batchRows, batchSummary } from "../../../src/report/views/batch/summary.ts";
 import { commandsForBatch } from "../../../src/report/views/commands.ts";
 import { severalRunsOutput } from "../../../src/report/views/compare/output.ts";
 import { runInto } from "./write-run.ts";
 
-const STYLE = { width: 80, colors: picocolors.createColors(false) };
+const STYLE = { width: 80, colors: NO_COLORS };
 const MARKUP = "<img src=x>";
 
 /** Returns a scenario whose only host is available 99 % of the time, with the given services. */

@@ -1,11 +1,11 @@
-import pc from "picocolors";
 import { expect, test } from "vitest";
 import { renderBlocksForTerminal } from "../../../src/report/document/terminal.ts";
+import { NO_COLORS } from "../../../src/report/terminal/appearance.ts";
 import { explainView } from "../../../src/report/views/explain.ts";
 import { type ExplainedValue, loadScenario } from "../../../src/scenario/index.ts";
 
 const render = (values: readonly ExplainedValue[], width = 80): string =>
-  renderBlocksForTerminal(explainView(values), { colors: pc.createColors(false), width });
+  renderBlocksForTerminal(explainView(values), { colors: NO_COLORS, width });
 
 function row(section: string, key: string, fields: Partial<ExplainedValue>): ExplainedValue {
   return { section, path: `${section}.${key}`, value: "10m", origin: "assumption", ...fields };

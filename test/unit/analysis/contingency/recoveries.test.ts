@@ -1,5 +1,5 @@
 /** The disaster-recovery table of small scenarios whose recovery times follow from their settings. */
-import picocolors from "picocolors";
+
 import { describe, expect, test } from "vitest";
 import {
   type DisasterRecoveryRow,
@@ -9,6 +9,7 @@ import { contingencyModel } from "../../../../src/model/injection/contingency.ts
 import { disastersOf } from "../../../../src/model/injection/disasters.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
 import { disasterRecoverySection } from "../../../../src/report/views/recoveries.ts";
 import { DAY, HOUR } from "../../../../src/text/units.ts";
 import { type DisasterRecoverySetup, DisasterRecoverySimulator } from "../../../../workers/recovery-task.ts";
@@ -241,7 +242,7 @@ test("a service with only a backup loses data only if its site is destroyed", ()
 describe("the printed table", () => {
   const printed = (model: Model) => {
     const blocks = [disasterRecoverySection(tableOf(model).table, { at: HOUR, apart: 0, duration: DAY })];
-    return renderTerminal({ title: "Test", blocks }, { width: 80, colors: picocolors.createColors(false) });
+    return renderTerminal({ title: "Test", blocks }, { width: 80, colors: NO_COLORS });
   };
   const primary = { primary: ["esx-01", "esx-03"], replication: "synchronous" };
 

@@ -1,7 +1,7 @@
 /**
  * Tests sets of identical services, such as the APIs of tenants, which are estimated and reported together.
  */
-import pc from "picocolors";
+
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
@@ -11,6 +11,7 @@ import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { smallSampleWarnings } from "../../../../src/metrics/estimates/warnings.ts";
 import type { Blocks } from "../../../../src/report/document/document.ts";
 import { renderBlocksForTerminal } from "../../../../src/report/document/terminal.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
 import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { identicalServicesSentences } from "../../../../src/report/views/run/sentences.ts";
 import { ONE_SCREEN_SUMMARY_LIMITS, runSummary } from "../../../../src/report/views/run/summary.ts";
@@ -113,7 +114,7 @@ describe("three identical tenant services on four hosts", () => {
     } as unknown as RunManifest;
     const result = { run: manifest, ...estimates };
     const render = (blocks: Blocks): string =>
-      renderBlocksForTerminal(blocks, { colors: pc.createColors(false), width: 200 });
+      renderBlocksForTerminal(blocks, { colors: NO_COLORS, width: 200 });
     const namesIn = (text: string): string[] => [...new Set(text.match(/\btenant-\w+/g))];
 
     it("are represented by a typical one on the first screen", () => {

@@ -1,6 +1,5 @@
 import * as fc from "fast-check";
 import { parseHTML } from "linkedom";
-import pc from "picocolors";
 import { describe, expect, test } from "vitest";
 import {
   code,
@@ -16,9 +15,10 @@ import {
 import { renderHtml } from "../../../../src/report/document/html.tsx";
 import { renderMarkdown } from "../../../../src/report/document/markdown.ts";
 import { renderBlocksForTerminal, renderTerminal } from "../../../../src/report/document/terminal.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
 import { ciTest } from "../../../support/cases.ts";
 
-const styleFor = (width: number) => ({ colors: pc.createColors(false), width });
+const styleFor = (width: number) => ({ colors: NO_COLORS, width });
 const widest = (output: string) => Math.max(...output.split("\n").map(({ length }) => length));
 
 const SERVICES = table(

@@ -1,8 +1,8 @@
-import pc from "picocolors";
 import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { renderBlocksForTerminal } from "../../../../src/report/document/terminal.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
 import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
@@ -28,9 +28,7 @@ function section(hours: readonly number[], objective: number, { width = 80, hori
   });
   record.add(simulator.take());
   const result = { ...estimateRun(record, 0.95), run: { confidence: 0.95, method: { kind: "fixed" } } };
-  return renderBlocksForTerminal(allMetricsSection(result), { colors: pc.createColors(false), width }).split(
-    "\n",
-  );
+  return renderBlocksForTerminal(allMetricsSection(result), { colors: NO_COLORS, width }).split("\n");
 }
 
 const row = (lines: readonly string[], label: string) =>

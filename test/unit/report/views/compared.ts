@@ -1,10 +1,10 @@
 /** A test helper that compares the variants of a scenario in this process. */
 
 import { join } from "node:path";
-import picocolors from "picocolors";
 import { recommendDesign } from "../../../../src/analysis/compare/choice.ts";
 import { compareDesigns } from "../../../../src/analysis/compare/comparison.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
 import { conclusionsOfRuns } from "../../../../src/report/views/compare/conclusion.ts";
 import { comparisonAnswer } from "../../../../src/report/views/compare/headline.ts";
 import { severalRunsOutput } from "../../../../src/report/views/compare/output.ts";
@@ -36,7 +36,7 @@ export async function compared(folder: string, scenario: string, replications: n
     [],
     {},
   );
-  const screen = renderTerminal(document, { width: 80, colors: picocolors.createColors(false) });
+  const screen = renderTerminal(document, { width: 80, colors: NO_COLORS });
   return {
     runs,
     differences,
