@@ -6,6 +6,7 @@
 import { type BranchPlan, planForParameterSample } from "../src/engine/rare-events/branching/branch-plan.ts";
 import { BranchingSimulation } from "../src/engine/rare-events/branching/branching-simulation.ts";
 import { Simulation, type SimulationOptions } from "../src/engine/simulation.ts";
+import { entryIn } from "../src/kernel/entry-in.ts";
 import type { Model } from "../src/model/model.ts";
 import { sampledLifetimeDistributions } from "../src/scenario/uncertainty/rate-samples.ts";
 import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
@@ -68,15 +69,13 @@ export class ParameterSampleSimulator implements Simulator {
       return { model: this.#model, simulator };
     }
     const key = `${parameterSampleIndexOf(replication)} ${hasBranches} ${seed}`;
-    const cached = this.#samples.get(key);
-    if (cached !== undefined) return cached;
-    const model = this.#adjust(sampledModel(this.#model, seed, replication));
-    if (hasBranches || model.hosts.length + model.instances.length > SMALL_MODEL_MAX) this.#samples.clear();
-    const sample = {
-      model,
-      simulator: new (hasBranches ? BranchingSimulation : Simulation)(model, this.#options),
-    };
-    this.#samples.set(key, sample);
-    return sample;
+    return entryIn(this.#samples, key, () => {
+      const model = this.#adjust(sampledModel(this.#model, seed, replication));
+      if (hasBranches || model.hosts.length + model.instances.length > SMALL_MODEL_MAX) this.#samples.clear();
+      return {
+        model,
+        simulator: new (hasBranches ? BranchingSimulation : Simulation)(model, this.#options),
+      };
+    });
   }
 }

@@ -1,5 +1,5 @@
 /** Defines the tables that `batch` and `sweep` return, and provides the output folder that they write to. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { ServiceRootCauseRow } from "../metrics/estimates/causes.ts";
@@ -21,10 +21,6 @@ export async function withOutputFolder<T>(
   work: (folder: string) => Promise<T>,
 ): Promise<T> {
   if (folder !== undefined) return work(folder);
-  const temporary = mkdtempSync(join(tmpdir(), "quorate-"));
-  try {
-    return await work(temporary);
-  } finally {
-    rmSync(temporary, { recursive: true, force: true });
-  }
+  using temporary = mkdtempDisposableSync(join(tmpdir(), "quorate-"));
+  return await work(temporary.path);
 }

@@ -73,17 +73,15 @@ export function restrictMigrationTargets(
 function limitsOf({ hosts, facts }: InventoryCluster, test: HostRequirement): readonly HostExclusion[] {
   const { check, refusal, accepts, unless, only, key = "" } = test;
   const identity = `${check}\n${refusal.singular}\n${key}`;
-  const known = facts.limits.get(identity);
-  if (known !== undefined) return known;
-  const answers = hosts.map(accepts);
-  const answering = (answer: boolean | undefined): Set<InventoryHost> =>
-    new Set(hosts.filter((_, i) => answers[i] === answer));
-  const limits = [
-    { check, refusal, excluded: answering(false), only },
-    { check, refusal, excluded: answering(undefined), only, unless },
-  ].filter(({ excluded }) => excluded.size > 0);
-  facts.limits.set(identity, limits);
-  return limits;
+  return facts.limits.getOrInsertComputed(identity, () => {
+    const answers = hosts.map(accepts);
+    const answering = (answer: boolean | undefined): Set<InventoryHost> =>
+      new Set(hosts.filter((_, i) => answers[i] === answer));
+    return [
+      { check, refusal, excluded: answering(false), only },
+      { check, refusal, excluded: answering(undefined), only, unless },
+    ].filter(({ excluded }) => excluded.size > 0);
+  });
 }
 
 /** Records that `check` restricts `vm`. `messageSuffix` follows the VM's name in the message. */

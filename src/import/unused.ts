@@ -184,9 +184,7 @@ function unreadNames(usages: readonly Usage[], matters: (name: string) => boolea
 function usageInListings(listings: readonly ObjectListing[]): { kinds: string[]; usages: Usage[] } {
   const usages = new Map<string, Usage>();
   const usageFor = (owner = "") => {
-    const usage = usages.get(owner) ?? { owner, read: new Set(), unread: new Set() };
-    usages.set(owner, usage);
-    return usage;
+    return usages.getOrInsertComputed(owner, () => ({ owner, read: new Set(), unread: new Set() }));
   };
   const kinds = new Set<string>();
   for (const { file, envelope, items, key } of listings.flatMap(({ pages }) => pages)) {

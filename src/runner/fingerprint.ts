@@ -1,4 +1,5 @@
 /** Recognizes equal models, so that the designs of a study can share work. */
+import { entryIn } from "../kernel/entry-in.ts";
 import type { Model } from "../model/model.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "../storage/provenance.ts";
 import { sha256 } from "../storage/sha256.ts";
@@ -17,12 +18,10 @@ export class Fingerprinter {
   of(value: unknown): string {
     if (typeof value === "string") return JSON.stringify(value);
     if (typeof value !== "object" || value === null) return String(value);
-    const known = this.#known.get(value);
-    if (known !== undefined) return known;
-    const text = `(${this.#contentsOf(value)})`;
-    const short = text.length > TEXT_MAX ? sha256([text]) : text;
-    this.#known.set(value, short);
-    return short;
+    return entryIn(this.#known, value, () => {
+      const text = `(${this.#contentsOf(value)})`;
+      return text.length > TEXT_MAX ? sha256([text]) : text;
+    });
   }
 
   #contentsOf(value: object): string {

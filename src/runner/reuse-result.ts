@@ -5,6 +5,7 @@
 
 import { nameDictionariesOf } from "../metrics/accumulators/row-validation.ts";
 import { readStoredRowBatches } from "../metrics/accumulators/stored-rows.ts";
+import { sum } from "../statistics/sum.ts";
 import { taskRowsForTable } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import {
@@ -49,10 +50,7 @@ export async function checkpointStoredRun(
     // Result tables identify components by name, so a recorded failure is ambiguous if two components share
     // that name. Replications with such a failure are simulated again instead of being reused.
     if (isSaved || failedParts(batches).some((parts) => parts.some((part) => isAmbiguous[part]))) continue;
-    const events = taskRowsForTable(batches, ACTIVITY_TABLE).columns.events.reduce(
-      (sum, count) => sum + count,
-      0,
-    );
+    const events = sum(taskRowsForTable(batches, ACTIVITY_TABLE).columns.events);
     saved.save({ from, to, batches, events, pilotStatistics: [], busy: 0 });
   }
   checkpoints.flush();

@@ -58,7 +58,7 @@ export class ArrowFileReader implements TableBatchReader {
     }
   }
 
-  async close(): Promise<void> {
+  async [Symbol.asyncDispose](): Promise<void> {
     await this.#handle.close();
   }
 }

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, writeSync } from "node:fs";
 import { dirname } from "node:path";
+import { openFile } from "./closing.ts";
 import { systemErrorCode, withFileErrorContext } from "./results-error.ts";
 
 /** The size of the write buffer, in bytes. */
@@ -109,12 +110,8 @@ export function writeAtomically(path: string, contents: Iterable<Uint8Array | st
 export function syncFolder(folder: string): void {
   withFileErrorContext(folder, "written", () => {
     try {
-      const descriptor = openSync(folder, "r");
-      try {
-        fsyncSync(descriptor);
-      } finally {
-        closeSync(descriptor);
-      }
+      using opened = openFile(folder, "r");
+      fsyncSync(opened.descriptor);
     } catch (error) {
       // Windows and some network file systems cannot sync a folder.
       if (!["EISDIR", "EPERM", "EINVAL", "ENOTSUP"].includes(systemErrorCode(error))) throw error;

@@ -1,3 +1,5 @@
+import { closeSync, type OpenMode, openSync } from "node:fs";
+
 interface Closable {
   close(): void;
 }
@@ -20,4 +22,10 @@ export function closeAndThrow(resource: Closable, error: unknown): never {
     resource.close();
   } catch {}
   throw error;
+}
+
+/** Opens a file for a `using` declaration, which closes it. */
+export function openFile(path: string, flags: OpenMode): { readonly descriptor: number } & Disposable {
+  const descriptor = openSync(path, flags);
+  return { descriptor, [Symbol.dispose]: () => closeSync(descriptor) };
 }

@@ -36,25 +36,21 @@ export async function* readTableInBatches<T extends TableDefinition>(
 ): AsyncGenerator<LoadedTable<T>> {
   const { openTable } = await import("./migrations/tables.ts");
   const { columnPositionOf } = await import("./table-source.ts");
-  const file = await openTable(path);
-  try {
-    const positions = table.columns.map(({ name, type }) =>
-      type === "float64" ? columnPositionOf(file, name, type, "uint32") : columnPositionOf(file, name, type),
-    );
-    const metadata = Object.fromEntries(file.schema.metadata);
-    let names: Record<string, readonly string[]> | undefined;
-    for await (const { data, numRows: rows } of file.batches()) {
-      const byName = <Value>(of: (data: Data, column: ColumnDefinition) => Value) =>
-        Object.fromEntries(
-          table.columns.map((column, i) => [column.name, of(data.children[positions[i]], column)]),
-        );
-      names ??= namesIn(byName(({ dictionary }) => dictionary));
-      yield { rows, columns: byName(plainColumn) as ColumnsOf<T>, names, metadata };
-    }
-    if (names === undefined) throw damagedFileError(path, "it has no record batch");
-  } finally {
-    await file.close();
+  await using file = await openTable(path);
+  const positions = table.columns.map(({ name, type }) =>
+    type === "float64" ? columnPositionOf(file, name, type, "uint32") : columnPositionOf(file, name, type),
+  );
+  const metadata = Object.fromEntries(file.schema.metadata);
+  let names: Record<string, readonly string[]> | undefined;
+  for await (const { data, numRows: rows } of file.batches()) {
+    const byName = <Value>(of: (data: Data, column: ColumnDefinition) => Value) =>
+      Object.fromEntries(
+        table.columns.map((column, i) => [column.name, of(data.children[positions[i]], column)]),
+      );
+    names ??= namesIn(byName(({ dictionary }) => dictionary));
+    yield { rows, columns: byName(plainColumn) as ColumnsOf<T>, names, metadata };
   }
+  if (names === undefined) throw damagedFileError(path, "it has no record batch");
 }
 
 /** Reads a whole table into memory. Rejects with the same errors as `readTableInBatches`. */

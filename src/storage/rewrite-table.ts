@@ -10,7 +10,7 @@ export async function rewriteTable(
   path: string,
   change: (table: TableBatchReader) => TableBatchReader,
 ): Promise<void> {
-  const original = await ArrowFileReader.open(path);
+  await using original = await ArrowFileReader.open(path);
   let writer: ArrowFileWriter | undefined;
   try {
     const changed = change(original);
@@ -19,8 +19,6 @@ export async function rewriteTable(
   } catch (error) {
     writer?.abort();
     throw error;
-  } finally {
-    await original.close();
   }
   writer.close();
 }

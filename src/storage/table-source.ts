@@ -29,13 +29,12 @@ export interface StoredColumnDescription {
  * An open table that is read one record batch at a time. It is either an Arrow file or a view of one or more
  * files.
  */
-export interface TableBatchReader {
+export interface TableBatchReader extends AsyncDisposable {
   readonly path: string;
   readonly schema: Schema;
   readonly columns: readonly StoredColumnDescription[];
   /** Yields the record batches in order. Rejects with a ResultsError if the file is damaged. */
   batches(): AsyncGenerator<RecordBatch>;
-  close(): Promise<void>;
 }
 
 /**
@@ -147,6 +146,6 @@ function viewOf(
         yield new RecordBatch(schema, data);
       }
     },
-    close: () => source.close(),
+    [Symbol.asyncDispose]: () => source[Symbol.asyncDispose](),
   };
 }

@@ -1,3 +1,4 @@
+import { entryIn } from "../kernel/entry-in.ts";
 import { TableRowCollector } from "../tables/column-log.ts";
 import type { ColumnArray, TableDefinition } from "../tables/table.ts";
 
@@ -49,9 +50,7 @@ function encode(
   codes: Map<string, number> | undefined,
 ): number {
   if (type === "name" && typeof value === "string" && codes !== undefined) {
-    const code = codes.get(value) ?? codes.size;
-    codes.set(value, code);
-    return code;
+    return entryIn(codes, value, () => codes.size);
   }
   if (type === "bool" && typeof value === "boolean") return value ? 1 : 0;
   if (type !== "name" && type !== "bool" && typeof value === "number") return value;

@@ -3,6 +3,7 @@
  * additional DNS domain labels at the end of one name, as with esx07, ESX07, esx07.corp and
  * esx07.corp.example.com. The time taken is linear in the total length of the names.
  */
+import { entryIn } from "../kernel/entry-in.ts";
 
 /** A node in a trie of DNS labels, which holds the names that begin with the same labels. */
 interface LabelNode {
@@ -66,8 +67,7 @@ function treeOf(names: ReadonlySet<string>): LabelNode {
     let node = root;
     for (const label of labelsOf(name)) {
       node.below.push(name);
-      const next = node.next.get(label) ?? empty();
-      node.next.set(label, next);
+      const next = entryIn(node.next, label, () => empty());
       node = next;
     }
     node.here.push(name);

@@ -19,6 +19,7 @@ import { controllerGroupNames } from "../scenario/compile/controllers.ts";
 import { instanceGroupsOf } from "../scenario/compile/groups.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import { formatKeyPath, type KeyPath, parseKeyPath } from "../scenario/paths.ts";
+import { sumBy } from "../statistics/sum.ts";
 import { groupByKey } from "../text/format/grouped.ts";
 import { clusterCapacityAndDemand } from "./capacity.ts";
 import type { ScenarioFinding } from "./warning.ts";
@@ -119,10 +120,7 @@ export function overcommittedMemoryWarnings({ clusters }: Scenario, model: Model
     // Suggest a memory overcommit factor that is high enough for the instances' reservations to fit in the
     // cluster's memory. It is rounded up to one decimal:
     // factor = requested / (capacity − reserved)
-    const reserved = cluster.instances.reduce(
-      (sum, i) => sum + model.groups[model.instances[i].group].reservedMemory,
-      0,
-    );
+    const reserved = sumBy(cluster.instances, (i) => model.groups[model.instances[i].group].reservedMemory);
     const overcommit =
       capacity > reserved ? Math.ceil((10 * requested) / (capacity - reserved)) / 10 : undefined;
     return [

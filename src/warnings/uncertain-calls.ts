@@ -1,5 +1,6 @@
 /** Reports how much of an application's downtime is due to calls that an import inferred or assumed. */
 
+import { entryIn } from "../kernel/entry-in.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective, type Service } from "../model/services.ts";
 import { reachableFrom } from "../scenario/compile/reach.ts";
@@ -113,27 +114,24 @@ function downtimeWithoutAssumed(
 ): (service: number) => DowntimeBounds {
   const known = new Map<number, DowntimeBounds>();
   const boundsOf = (index: number): DowntimeBounds => {
-    const found = known.get(index);
-    if (found !== undefined) return found;
-    const [service, total] = [services[index], downtimes[index]];
-    const { terms, cycleLead, failsItself } = service;
-    const callers =
-      cycleLead === undefined ? [service] : services.filter((other) => other.cycleLead === cycleLead);
-    const assumed = callers.flatMap(({ calls = [] }) =>
-      calls.flatMap((call) => (call.isAssumed ? call.service : [])),
-    );
-    const needed = neededBy(service);
-    const kept = needed.map((other): DowntimeBounds => (assumed.includes(other) ? [0, 0] : boundsOf(other)));
-    const saved = sum(needed.map((other, i) => downtimes[other] - kept[i][0]));
-    const isSeries = terms.every(needsAllListedServices) && !failsItself && cycleLead === undefined;
-    const most = isSeries && saved > 0 ? Math.min(total, sum(kept.map(([, each]) => each))) : total;
-    const least = Math.max(0, total - saved, ...(isSeries ? kept.map(([each]) => each) : []));
-    const bounds = [
-      assumed.every((other) => needed.includes(other)) ? Math.min(least, most) : 0,
-      most,
-    ] as const;
-    known.set(index, bounds);
-    return bounds;
+    return entryIn(known, index, () => {
+      const [service, total] = [services[index], downtimes[index]];
+      const { terms, cycleLead, failsItself } = service;
+      const callers =
+        cycleLead === undefined ? [service] : services.filter((other) => other.cycleLead === cycleLead);
+      const assumed = callers.flatMap(({ calls = [] }) =>
+        calls.flatMap((call) => (call.isAssumed ? call.service : [])),
+      );
+      const needed = neededBy(service);
+      const kept = needed.map(
+        (other): DowntimeBounds => (assumed.includes(other) ? [0, 0] : boundsOf(other)),
+      );
+      const saved = sum(needed.map((other, i) => downtimes[other] - kept[i][0]));
+      const isSeries = terms.every(needsAllListedServices) && !failsItself && cycleLead === undefined;
+      const most = isSeries && saved > 0 ? Math.min(total, sum(kept.map(([, each]) => each))) : total;
+      const least = Math.max(0, total - saved, ...(isSeries ? kept.map(([each]) => each) : []));
+      return [assumed.every((other) => needed.includes(other)) ? Math.min(least, most) : 0, most] as const;
+    });
   };
   return boundsOf;
 }

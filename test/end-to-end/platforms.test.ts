@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { ALL_PLATFORMS } from "../../src/catalog/platforms/index.ts";
 import { renderTerminal } from "../../src/report/document/terminal.ts";
-import { NO_COLORS } from "../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../src/report/terminal/standard.ts";
 import { platformView } from "../../src/report/views/catalog.ts";
 import { expectedOneOfText } from "../../src/text/nearest.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";

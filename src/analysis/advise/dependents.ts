@@ -27,10 +27,9 @@ export function groupsVitalTo(model: Model, service: number): Set<number> {
   const vitalTo = (part: ComponentRef): number[] => {
     if (part.kind === "instance") return [model.instances[part.index].group];
     const key = `${part.kind} ${part.index}`;
-    const groups =
-      known.get(key) ?? singlePointsOfFailureOf(serviceOrQuorumRequirements(model, part), vitalTo);
-    known.set(key, groups);
-    return groups;
+    return known.getOrInsertComputed(key, () =>
+      singlePointsOfFailureOf(serviceOrQuorumRequirements(model, part), vitalTo),
+    );
   };
   return new Set(vitalTo({ kind: "service", index: service }));
 }

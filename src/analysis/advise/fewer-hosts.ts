@@ -2,9 +2,11 @@
  * Finds the hosts that can be removed from a design so that it still carries its peak load and meets every
  * SLO.
  */
+
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
 import { momentsOf } from "../../statistics/moments.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import { findFirstOverload } from "../../warnings/overload/overload.ts";
 import type { DesignEvaluation } from "../designs/design-evaluation.ts";
 import { isOverErrorBudget, worstSloVerdict } from "../designs/slo-status.ts";
@@ -130,11 +132,9 @@ function removableSteps(
   { hosts: size, step }: ResizableHostGroup,
 ): number {
   const vms = cluster.instances.map((instance) => groups[instances[instance].group]);
-  const memory = vms.reduce((sum, vm) => sum + vm.memory, 0);
-  const cores = vms.reduce(
-    (sum, { cpu, reservedCpu, demand }) =>
-      sum + Math.max(reservedCpu, cpu * demand.mean * (1 + demand.daily)),
-    0,
+  const memory = sumBy(vms, (vm) => vm.memory);
+  const cores = sumBy(vms, ({ cpu, reservedCpu, demand }) =>
+    Math.max(reservedCpu, cpu * demand.mean * (1 + demand.daily)),
   );
   const smallest = (resource: "memory" | "cores"): number =>
     Math.min(...cluster.hosts.map((host) => hosts[host][resource]));

@@ -9,6 +9,7 @@ import { Simulation } from "../../engine/simulation.ts";
 import { withoutRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { formatKeyPath } from "../../scenario/paths.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import { DAY } from "../../text/units.ts";
 import { catalogViewOf, type SiteGroup } from "./catalog/site.ts";
 import type { PatchedDesign } from "./design.ts";
@@ -39,15 +40,13 @@ const known = new WeakMap<PatchedDesign, readonly BlockedOperation[]>();
  */
 export function findBlockedOperations(design: PatchedDesign): readonly BlockedOperation[] {
   const { baseline, model } = design;
-  const stopped = known.get(design) ?? [
+  return known.getOrInsertComputed(design, () => [
     ...unplacedReplicas(design),
     ...stoppedRollouts(baseline.model, model, (change) => ({
       reason: `the rollouts of ${model.changes[change].name} no longer complete`,
     })),
     ...stoppedTestChanges(design),
-  ];
-  known.set(design, stopped);
-  return stopped;
+  ]);
 }
 
 function unplacedReplicas(design: PatchedDesign): BlockedOperation[] {
@@ -62,7 +61,7 @@ function unplacedReplicas(design: PatchedDesign): BlockedOperation[] {
   const { groups } = catalogViewOf(design);
   // A change blocks placement only if the total number of unplaced instances rises. In a cluster that is
   // already too full, a rise in one group may only reflect a different placement.
-  if (groups.reduce((sum, group) => sum + added(group), 0) < 0.5) return [];
+  if (sumBy(groups, (group) => added(group)) < 0.5) return [];
   return groups
     .filter((group) => added(group) > 0)
     .map(({ label, workload }) => ({
@@ -146,21 +145,19 @@ interface Delivery {
 const deliveries = new WeakMap<Model, Delivery>();
 
 function deliveryOf(model: Model): Delivery {
-  const cached = deliveries.get(model);
-  if (cached !== undefined) return cached;
-  const [ended, applied] = [model.changes.map(() => 0), model.changes.map(() => 0)];
-  let drainsGivenUp = 0;
-  const counter: EventHandlers = {
-    rolloutEnded: (change) => void ended[change]++,
-    changeApplied: (change) => void applied[change]++,
-    drainGivenUp: () => void drainsGivenUp++,
-  };
-  const quiet = { ...withoutRandomFaults(model), script: [], traces: [] };
-  new Simulation(quiet, { extension: () => ({ listeners: [counter] }) }).run("stopped work", 0);
-  const rollouts = model.changes.map(({ stages }, change) =>
-    Math.min(ended[change], applied[change] / stages.flatMap(({ subjects }) => subjects).length),
-  );
-  const delivery = { rollouts, drainsGivenUp };
-  deliveries.set(model, delivery);
-  return delivery;
+  return deliveries.getOrInsertComputed(model, () => {
+    const [ended, applied] = [model.changes.map(() => 0), model.changes.map(() => 0)];
+    let drainsGivenUp = 0;
+    const counter: EventHandlers = {
+      rolloutEnded: (change) => void ended[change]++,
+      changeApplied: (change) => void applied[change]++,
+      drainGivenUp: () => void drainsGivenUp++,
+    };
+    const quiet = { ...withoutRandomFaults(model), script: [], traces: [] };
+    new Simulation(quiet, { extension: () => ({ listeners: [counter] }) }).run("stopped work", 0);
+    const rollouts = model.changes.map(({ stages }, change) =>
+      Math.min(ended[change], applied[change] / stages.flatMap(({ subjects }) => subjects).length),
+    );
+    return { rollouts, drainsGivenUp };
+  });
 }

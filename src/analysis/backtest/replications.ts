@@ -67,7 +67,7 @@ export async function simulateBacktest(
   setup: BacktestSetup,
   options: BacktestRunOptions,
 ): Promise<SimulatedOutageLogStatistics[]> {
-  const pool = new BacktestPool("backtests", setup, { workers: options.workers });
+  await using pool = new BacktestPool("backtests", setup, { workers: options.workers });
   const results: SimulatedOutageLogStatistics[] = [];
   const begin = performance.now();
   let done = 0;
@@ -80,18 +80,14 @@ export async function simulateBacktest(
     });
     await Promise.all(tasks);
   };
-  try {
-    await addUpTo(options.histories ?? PARAMETER_SAMPLE_HALF_COUNT);
-    const events = results.reduce((sum, result) => sum + result.events, 1);
-    const affordable = Math.min(
-      REPLICATIONS_MAX,
-      PARAMETER_SAMPLE_HALF_COUNT * Math.ceil(EVENT_BUDGET / events),
-    );
-    await addUpTo(options.histories ?? affordable);
-    return results;
-  } finally {
-    await pool.close();
-  }
+  await addUpTo(options.histories ?? PARAMETER_SAMPLE_HALF_COUNT);
+  const events = results.reduce((sum, result) => sum + result.events, 1);
+  const affordable = Math.min(
+    REPLICATIONS_MAX,
+    PARAMETER_SAMPLE_HALF_COUNT * Math.ceil(EVENT_BUDGET / events),
+  );
+  await addUpTo(options.histories ?? affordable);
+  return results;
 }
 
 /** The time of the first Monday after the Unix epoch, in seconds. January 1, 1970 was a Thursday. */

@@ -137,20 +137,16 @@ export function executeBatchShard(
 ): Promise<boolean> {
   const { signal } = options;
   return withBatchFolder(members, options, "part", async () => {
-    const workers = new ReplicationPool({ ...members[0].options, signal }, members.length);
+    await using workers = new ReplicationPool({ ...members[0].options, signal }, members.length);
     const progress = new BatchProgressMerger(members.length, options.onProgress);
-    try {
-      for (const [i, member] of members.entries()) {
-        if (signal?.aborted) break;
-        const folder = join(options.folder, member.folder);
-        const replications = Number(member.options.replications);
-        const own = { ...member.options, folder, replications, part, signal, onProgress: progress.of(i) };
-        const runner = workers.runner(member.model, member.options);
-        await runShard("run", [member], { ...own, runner }).catch(naming(member));
-        progress.finish(i);
-      }
-    } finally {
-      await workers.close();
+    for (const [i, member] of members.entries()) {
+      if (signal?.aborted) break;
+      const folder = join(options.folder, member.folder);
+      const replications = Number(member.options.replications);
+      const own = { ...member.options, folder, replications, part, signal, onProgress: progress.of(i) };
+      const runner = workers.runner(member.model, member.options);
+      await runShard("run", [member], { ...own, runner }).catch(naming(member));
+      progress.finish(i);
     }
     return !signal?.aborted;
   });

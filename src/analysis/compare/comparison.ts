@@ -64,13 +64,8 @@ export function compareDesigns(
   for (const pair of services.flatMap(({ downtime, infrastructure }) => [...downtime, ...infrastructure]))
     Object.assign(pair, { order_chance: orderChance(pair, namesOf(pair.service), variants, order) });
   return [
-    ...services.flatMap(({ downtime, outages }) => [...downtime, ...outages]),
+    ...services.flatMap((differences) => Object.values(differences).flat()),
     ...differenceRows(totalCostSamples(variants), pairing),
-    ...services.flatMap(({ infrastructure, degraded, breaches }) => [
-      ...infrastructure,
-      ...degraded,
-      ...breaches,
-    ]),
     ...rebalancingDifferences(variants, changes, pairing),
     ...differenceRows(
       compared.flatMap((service) => lossSamples(variants, namesOf(service))),

@@ -25,8 +25,7 @@ export function modelDifferences(models: readonly Model[]): ModelDifferences {
     .some((cluster) => {
       const key = JSON.stringify([cluster.name, cluster.platform]);
       const policy = JSON.stringify(isRebalanced(cluster) && cluster.rebalancing);
-      if (!rebalancers.has(key)) rebalancers.set(key, policy);
-      return rebalancers.get(key) !== policy;
+      return rebalancers.getOrInsert(key, policy) !== policy;
     });
   const sites = new Map(changesRebalancing ? models.map((model) => [model.name, siteOf(model)]) : []);
   return {

@@ -133,12 +133,8 @@ async function tryAll(
   const { seed, at, apart, duration } = options;
   const setup = { model, disasters, seed, at, isSpread: !options.isTimeFixed, duration };
   const recoveries = disasters.length === 0 ? undefined : await simulateDisasterRecoveryTable(setup, options);
-  const pool = new ContingencyPool({ model: made.model, seed, apart, duration }, options);
-  try {
-    return await tryWith(pool, scenario, model, made, { ...options, recoveries, start });
-  } finally {
-    await pool.close();
-  }
+  await using pool = new ContingencyPool({ model: made.model, seed, apart, duration }, options);
+  return await tryWith(pool, scenario, model, made, { ...options, recoveries, start });
 }
 
 async function tryWith(

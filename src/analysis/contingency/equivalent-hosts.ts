@@ -15,8 +15,7 @@ export function hostEquivalenceClasses(model: Model): number[] {
   return model.script.map(({ part }, candidate) => {
     if (part.kind !== "host") return candidate;
     const key = traits[part.index].join();
-    if (!firstWith.has(key)) firstWith.set(key, candidate);
-    return firstWith.get(key) ?? candidate;
+    return firstWith.getOrInsert(key, candidate);
   });
 }
 

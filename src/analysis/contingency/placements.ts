@@ -86,8 +86,7 @@ export class PooledFailureSets {
     for (const [at, effect] of effects.entries()) {
       if (effect === OUTCOME_UNAFFECTED) continue;
       const [kind, service] = [this.#kindOf(batch, Math.floor(at / this.#services)), at % this.#services];
-      const byService = this.#effects.get(kind) ?? new Map<number, PooledEffect>();
-      this.#effects.set(kind, byService);
+      const byService = this.#effects.getOrInsertComputed(kind, () => new Map<number, PooledEffect>());
       const known = byService.get(service);
       if (known === undefined || effect > known.effect)
         byService.set(service, { effect, shares: shares[at], seconds: seconds[at], medians: [typical[at]] });

@@ -53,7 +53,7 @@ export async function simulateDisasterRecoveryTable(
   const start = performance.now();
   const planned = replicationsFor(setup.model, setup.disasters);
   const results: DisasterReplicationOutcomes[] = [];
-  const pool = new DisasterRecoveryWorkerPool(setup, options);
+  await using pool = new DisasterRecoveryWorkerPool(setup, options);
   let started = 0;
   const next = () => (signal?.aborted || started === planned ? undefined : started++);
   const run = (replication: number) =>
@@ -62,14 +62,10 @@ export async function simulateDisasterRecoveryTable(
       if (signal?.aborted && !(error instanceof ContingencyError)) return undefined;
       throw error;
     });
-  try {
-    for await (const result of runConcurrentlyInOrder(next, run, 2 * workers)) {
-      if (result === undefined) break;
-      results.push(result);
-      onProgress?.({ phase: "run", done: results.length, of: planned, elapsed: secondsSince(start) });
-    }
-  } finally {
-    await pool.close();
+  for await (const result of runConcurrentlyInOrder(next, run, 2 * workers)) {
+    if (result === undefined) break;
+    results.push(result);
+    onProgress?.({ phase: "run", done: results.length, of: planned, elapsed: secondsSince(start) });
   }
   return summarizeRecoveries(setup, results);
 }

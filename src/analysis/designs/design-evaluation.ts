@@ -12,7 +12,7 @@ import { Evaluation } from "../../runner/evaluation/evaluation.ts";
 import { runAccumulatorFor } from "../../runner/evaluation/run-result.ts";
 import type { SamplingSetup } from "../../runner/method.ts";
 import { momentsOf } from "../../statistics/moments.ts";
-import { sumBy } from "../../statistics/sum.ts";
+import { sum, sumBy } from "../../statistics/sum.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { DATA_LOSSES_TABLE } from "../../tables/tables.ts";
@@ -107,10 +107,7 @@ export class DesignEvaluation extends Evaluation<RunAccumulator> {
       const attributed = this.accumulator.attributed[service];
       for (const code of attributed.byCause.codes) {
         const cause = this.accumulator.model.causes[code];
-        const seconds = attributed
-          .of(attributed.byCause, code)
-          .subarray(0, count)
-          .reduce((sum, each) => sum + each, 0);
+        const seconds = sum(attributed.of(attributed.byCause, code).subarray(0, count));
         if (cause !== undefined) sums.set(cause, (sums.get(cause) ?? 0) + weights[i] * seconds);
       }
     }

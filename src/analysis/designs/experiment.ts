@@ -128,13 +128,11 @@ export class PairedDesignExperiment {
 
   /** Returns the evaluation of `design`, which may have no replications yet. */
   evaluationOf(design: ModeledDesign): DesignEvaluation {
-    const known = this.#evaluations.get(design);
-    if (known !== undefined) return known;
-    const model = this.#modelOf(design);
-    const sampling = this.#samplings.get(design) ?? this.#screeningOf(model);
-    const evaluation = this.#runner.evaluationOf(model, sampling, this.#setup.seed);
-    this.#evaluations.set(design, evaluation);
-    return evaluation;
+    return this.#evaluations.getOrInsertComputed(design, () => {
+      const model = this.#modelOf(design);
+      const sampling = this.#samplings.get(design) ?? this.#screeningOf(model);
+      return this.#runner.evaluationOf(model, sampling, this.#setup.seed);
+    });
   }
 
   /**
@@ -191,11 +189,9 @@ export class PairedDesignExperiment {
   #modelOf(design: ModeledDesign): Model {
     const { faultless, samplesParameters } = this.#setup;
     const { model } = design;
-    const simulated =
-      this.#models.get(design) ??
-      withoutServiceSoftwareFaults(samplesParameters ? model : { ...model, unknowns: undefined }, faultless);
-    this.#models.set(design, simulated);
-    return simulated;
+    return this.#models.getOrInsertComputed(design, () =>
+      withoutServiceSoftwareFaults(samplesParameters ? model : { ...model, unknowns: undefined }, faultless),
+    );
   }
 }
 

@@ -126,7 +126,7 @@ export function largestDowntimeCauses(
 ): z.infer<typeof DOMINANT_CAUSE_SCHEMA>[] {
   return services.flatMap((service) => {
     const causes = [...evaluation.causes({ services: [service], weights: [1] })].sort((a, b) => b[1] - a[1]);
-    const sum = causes.reduce((total, [, seconds]) => total + seconds, 0);
+    const sum = sumBy(causes, ([, seconds]) => seconds);
     return causes.slice(0, sum > 0 ? DOMINANT_CAUSES : 0).map(([cause, seconds]) => ({
       service: evaluation.model.services[service].name,
       cause,

@@ -78,14 +78,10 @@ export async function tuneSamplingForDesign(
   workers: number,
   onProgress: (progress: Progress) => void,
 ): Promise<BranchPlan | undefined> {
-  const pool = new ReplicationPool({ workers }, 1);
+  await using pool = new ReplicationPool({ workers }, 1);
   const focus = [model.services.findIndex(({ name }) => name === service)];
-  try {
-    // Passing an empty `probed` skips the search for lasting effects, which are harms that outlast a repair.
-    // That search only widens confidence intervals, which a replay does not report.
-    const options = { method: design?.method, seed, focus, probed: [], onProgress };
-    return (await chooseSampling([pool.runner(model)], [model], options))?.[0].runner.plan;
-  } finally {
-    await pool.close();
-  }
+  // Passing an empty `probed` skips the search for lasting effects, which are harms that outlast a repair.
+  // That search only widens confidence intervals, which a replay does not report.
+  const options = { method: design?.method, seed, focus, probed: [], onProgress };
+  return (await chooseSampling([pool.runner(model)], [model], options))?.[0].runner.plan;
 }

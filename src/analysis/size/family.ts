@@ -246,9 +246,7 @@ export class DesignFamily {
   /** Returns the design with `counts`, or the reason why it is invalid. */
   with(counts: HostCounts): HostCountDesign | ScenarioError {
     const key = JSON.stringify(Object.entries(counts).sort());
-    const known = this.#known.get(key) ?? this.#read(counts);
-    this.#known.set(key, known);
-    return known;
+    return this.#known.getOrInsertComputed(key, () => this.#read(counts));
   }
 
   #read(counts: HostCounts): HostCountDesign | ScenarioError {

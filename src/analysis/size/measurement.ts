@@ -47,9 +47,7 @@ const MEASURED = new WeakMap<HostCountDesign, HostCountDesign>();
  * reuses earlier replications only for the same design object.
  */
 function measured(design: HostCountDesign): HostCountDesign {
-  const known = MEASURED.get(design) ?? withServicesForSampledVms(design);
-  MEASURED.set(design, known);
-  return known;
+  return MEASURED.getOrInsertComputed(design, () => withServicesForSampledVms(design));
 }
 
 const WITHOUT_HELP = new WeakMap<HostCountDesign, HostCountDesign>();

@@ -269,8 +269,8 @@ class ClusterSearch {
     const design = this.#family.with(counts) as HostCountDesign;
     const byQuorum = failedQuorumCheck(design.model, this.#cluster);
     if (byQuorum !== undefined) return byQuorum;
-    if (!this.#simulated.has(design))
-      this.#simulated.set(design, firstFailedSimulatedCheck(design, this.#cluster));
-    return this.#simulated.get(design);
+    return this.#simulated.getOrInsertComputed(design, () =>
+      firstFailedSimulatedCheck(design, this.#cluster),
+    );
   }
 }

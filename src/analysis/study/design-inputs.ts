@@ -1,4 +1,5 @@
 /** Finds the inputs in which the designs of a study differ. A study is a batch, a comparison or a sweep. */
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { ExplainedValue } from "../../scenario/index.ts";
 import { isEngineParameterPath } from "../../scenario/load/fixed-values.ts";
 import { quantityOf } from "../sweep/parameters/parameter.ts";
@@ -84,8 +85,7 @@ function refined(kinds: readonly number[], { values }: VaryingInput): number[] {
 export function assignNumbersToDistinctKeys(keys: readonly string[]): number[] {
   const levels = new Map<string, number>();
   return keys.map((key) => {
-    if (!levels.has(key)) levels.set(key, levels.size);
-    return levels.get(key)!;
+    return entryIn(levels, key, () => levels.size);
   });
 }
 

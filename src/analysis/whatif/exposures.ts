@@ -62,8 +62,7 @@ function replicatedWorkloads({ site, simulation, recorder }: QuestionSimulationS
 
 /** Returns how many of a workload's `replicas` its service needs, which for a quorum is the majority. */
 function podsNeeded(site: LiveSite, replicas: readonly number[]): number {
-  const needs = knownNeeds.get(site) ?? needsByInstances(site);
-  knownNeeds.set(site, needs);
+  const needs = knownNeeds.getOrInsertComputed(site, () => needsByInstances(site));
   return needs.get(keyOf(replicas)) ?? 1;
 }
 

@@ -3,7 +3,9 @@
  * the ongoing outage first. When the outage ends, that time is added to the replication's totals, scaled by
  * the importance-sampling weight. Only the pairs of a service and a component that occur take memory.
  */
+
 import type { StateArrays } from "../../kernel/arrays.ts";
+import { entryIn } from "../../kernel/entry-in.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { RecordPool } from "../../kernel/record-pool.ts";
 
@@ -105,12 +107,7 @@ export class DowntimeByComponent {
 
   private totalOf(part: number, service: number): AttributedDowntime {
     const key = this.keyOf(part, service);
-    let total = this.totals.get(key);
-    if (total === undefined) {
-      total = { part, service, contributing: 0, critical: 0, direct: 0 };
-      this.totals.set(key, total);
-    }
-    return total;
+    return entryIn(this.totals, key, () => ({ part, service, contributing: 0, critical: 0, direct: 0 }));
   }
 
   private keyOf(part: number, service: number): number {

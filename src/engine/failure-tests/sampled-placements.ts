@@ -3,10 +3,12 @@
  * warnings about a scenario do not change from run to run.
  */
 
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Model } from "../../model/model.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 import { replicatedDataSetsOf } from "../../model/structure/data-sets.ts";
 import type { Placement } from "../../model/structure/graph/placement.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import { DEFAULT_PLACEMENT_OPTIONS } from "../mechanisms/placement/options.ts";
 import { Simulation } from "../simulation.ts";
 
@@ -45,8 +47,7 @@ const SAMPLES = new WeakMap<Model, SampledPlacement[]>();
  */
 export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): readonly SampledPlacement[] {
   const size = placementSampleSize(model, limit, work);
-  const sample = SAMPLES.get(model) ?? (model.instances.length === 0 ? [new Int32Array(0)] : []);
-  SAMPLES.set(model, sample);
+  const sample = entryIn(SAMPLES, model, () => (model.instances.length === 0 ? [new Int32Array(0)] : []));
   let simulation: Simulation | undefined;
   while (sample.length < size && !(sample.length === 1 && isAsSpecified(model, sample[0]))) {
     simulation ??= new Simulation(model);
@@ -98,9 +99,8 @@ export function createPlacementFailureExplainer(
  * does not fix the placement.
  */
 export function placementSampleSize(model: Model, limit = SAMPLE_MAX, work = 0): number {
-  const scoring = model.clusters.reduce(
-    (sum, { kubernetes, hosts, instances }) => sum + (kubernetes ? hosts.length * instances.length : 0),
-    0,
+  const scoring = sumBy(model.clusters, ({ kubernetes, hosts, instances }) =>
+    kubernetes ? hosts.length * instances.length : 0,
   );
   const each = model.hosts.length + model.instances.length + scoring / SCORES_PER_COMPONENT + work;
   return Math.min(limit, Math.max(SAMPLE_MIN, Math.floor(WORK_MAX / each)));

@@ -2,6 +2,7 @@
  * Scores a placement by the chance that equipment failures take each service down. Unlike the exposure, the
  * score also rises if fewer failures than before suffice, such as two racks in place of three.
  */
+import { entryIn } from "../../kernel/entry-in.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import type { Dependency } from "../../model/structure/graph/dependency.ts";
@@ -43,9 +44,7 @@ export class PlacementRiskScorer {
     return model.services.flatMap((_, service) => {
       const root = nodes.firstService + service;
       const ofGroups = this.groupsNeededBy(root, placement).map((group) => {
-        const known = chances.get(group) ?? this.chancesOfLoss(group, placement, pointsOf);
-        chances.set(group, known);
-        return known;
+        return entryIn(chances, group, () => this.chancesOfLoss(group, placement, pointsOf));
       });
       return this.weights.map(
         (weight, i) => sumBy(pointsOf(root), (point) => weight[point]) + sumBy(ofGroups, (each) => each[i]),

@@ -4,6 +4,7 @@
  */
 
 import { mean } from "../../kernel/distributions.ts";
+import { entryIn } from "../../kernel/entry-in.ts";
 import { isRebalanced } from "../../model/clusters.ts";
 import { DAY, WEEK } from "../../model/hours.ts";
 import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
@@ -36,8 +37,7 @@ const settled = new WeakMap<Model, Model>();
 /** Returns the model that the replications of `model` simulate. It is computed once, and cached. */
 export function withSettledPlacements(model: Model): Model {
   if (model.start.placementAge === undefined) return model;
-  if (!settled.has(model)) settled.set(model, withSettling(model, settlingTimeOf(model)));
-  return settled.get(model) as Model;
+  return entryIn(settled, model, () => withSettling(model, settlingTimeOf(model)));
 }
 
 /** Returns the time for which the placements of `model` age, in seconds. It is 0 if they do not drift. */

@@ -167,8 +167,7 @@ function withoutRepeats(listings: readonly ObjectListing[]): Map<ObjectListing, 
       const { uid, name } = node.metadata;
       // A bundle that was anonymized can have one UID for all nodes.
       const key = `${uid || folderOf(listing)}/${name}`;
-      const other = seen.get(key) ?? { file, node };
-      seen.set(key, other);
+      const other = seen.getOrInsertComputed(key, () => ({ file, node }));
       if (other.file === file) return true;
       if (isSingle(listing) && JSON.stringify(other.node) === JSON.stringify(node)) return false;
       if (!uid) return true;

@@ -127,9 +127,9 @@ export const nutanix: ImportFormat = {
     const clusters = new Map<string, InventoryCluster>();
     const clusterOf = (id: string, name = `nutanix-${id.slice(-6)}`) => {
       const sizesIn = { hosts: "the response of /api/clustermgmt/v4.0/config/hosts" };
-      const cluster = clusters.get(id) ?? addCluster(inventory, { name, platform: "nutanix", sizesIn });
-      clusters.set(id, cluster);
-      return cluster;
+      return clusters.getOrInsertComputed(id, () =>
+        addCluster(inventory, { name, platform: "nutanix", sizesIn }),
+      );
     };
     const [hosts, vms] = [allPages(listings, isHost, HOST), allPages(listings, isVm, VM)];
     noteUnusedSettings(hosts, vms, inventory);

@@ -178,9 +178,9 @@ export class DatastoreChecks {
   }
 
   #finderOf(datastore: DatastoreRow): (host: string) => readonly string[] {
-    const finder = this.#finders.get(datastore) ?? hostNameMatcher(this.#details.hostsOf(datastore));
-    this.#finders.set(datastore, finder);
-    return finder;
+    return this.#finders.getOrInsertComputed(datastore, () =>
+      hostNameMatcher(this.#details.hostsOf(datastore)),
+    );
   }
 
   #datastoreIn({ facts }: InventoryCluster, name: string, localTo: string | undefined): InventoryDatastore {

@@ -62,10 +62,9 @@ export class NetworkChecks {
    */
   #checkDistributed({ row, vm, cluster }: RvtoolsVm, name: string): boolean {
     const hasHost = (candidate: SheetRowReader<"dvSwitch">, host?: InventoryHost): boolean => {
-      const finder =
-        this.#members.get(candidate) ??
-        hostNameMatcher(candidate.text("hostNames")?.split(RVTOOLS_LIST_SEPARATOR) ?? []);
-      this.#members.set(candidate, finder);
+      const finder = this.#members.getOrInsertComputed(candidate, () =>
+        hostNameMatcher(candidate.text("hostNames")?.split(RVTOOLS_LIST_SEPARATOR) ?? []),
+      );
       return host !== undefined && finder(host.name).length > 0;
     };
     const [found] = narrowCandidates(

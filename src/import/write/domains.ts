@@ -53,8 +53,7 @@ export class EstateDomains {
         const called = host.place[kind];
         if (called === undefined) continue;
         const key = keyOf(host, this.#levels.slice(0, i + 1));
-        const place = places.get(key) ?? { kind, called, within: hostPlaces.at(-1) };
-        places.set(key, place);
+        const place = places.getOrInsertComputed(key, () => ({ kind, called, within: hostPlaces.at(-1) }));
         hostPlaces.push(place);
       }
       this.#places.set(host, hostPlaces);

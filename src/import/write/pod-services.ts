@@ -172,10 +172,10 @@ export class WorkloadServiceWriter {
     if (isEntryPoint(service))
       return this.#calleesOf(service).some(({ applications }) => applications) ? name : undefined;
     const written = service.applications?.map((application) => {
-      const known =
-        this.#applications.get(application) ?? prefix + names.verbatim("application", application);
-      this.#applications.set(application, known);
-      return known;
+      return this.#applications.getOrInsertComputed(
+        application,
+        () => prefix + names.verbatim("application", application),
+      );
     });
     return written && scalarOrList(written);
   }

@@ -76,9 +76,9 @@ export class StretchedStorageDomains {
 
   /** Declares the machine of a Ceph monitor that no export lists, and returns its name. */
   monitor(called: string): string {
-    const name =
-      this.#monitors.get(called) ?? this.#names.assign({ called }, "monitor", called, `mon-${called}`);
-    this.#monitors.set(called, name);
+    const name = this.#monitors.getOrInsertComputed(called, () =>
+      this.#names.assign({ called }, "monitor", called, `mon-${called}`),
+    );
     this.#entries.set(name, yamlEntryLines(1, name, { kind: "site" }, "Ceph monitor on an unlisted machine"));
     return name;
   }
@@ -113,10 +113,9 @@ export class StretchedStorageDomains {
    */
   mountedArray(datastore: string, hosts: readonly string[], location: string | undefined): string {
     const key = JSON.stringify(hosts);
-    const name =
-      this.#mounted.get(key) ??
-      this.#names.assign({ datastore }, "datastore", datastore, `datastore-${datastore}`);
-    this.#mounted.set(key, name);
+    const name = this.#mounted.getOrInsertComputed(key, () =>
+      this.#names.assign({ datastore }, "datastore", datastore, `datastore-${datastore}`),
+    );
     this.#entries.set(
       name,
       yamlEntryLines(

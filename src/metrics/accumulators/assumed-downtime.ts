@@ -4,6 +4,7 @@
  * also proportional to how long each incident before the last leaves the service exposed. The length of each
  * recovery phase is proportional to one assumed duration.
  */
+import { entryIn } from "../../kernel/entry-in.ts";
 import { NONE } from "../../kernel/none.ts";
 import type {
   AssumptionScalingIndex,
@@ -45,12 +46,7 @@ class Product {
 
   times(scaling: AssumptionScalingIndex): Product {
     if (scaling === NONE) return this;
-    let product = this.#extensions.get(scaling);
-    if (product === undefined) {
-      product = new Product();
-      this.#extensions.set(scaling, product);
-    }
-    return product;
+    return entryIn(this.#extensions, scaling, () => new Product());
   }
 
   /**
@@ -143,8 +139,7 @@ export class AssumptionDowntimeAccumulator {
     this.#dependences = [...assumptions.dependences];
     this.#cascades = new Map(assumptions.cascades.map((cascade) => [cascade.part, cascade]));
     for (const failure of assumptions.failures) {
-      const byPart = this.#failures.get(failure.cause) ?? new Map<number, FailureScalings>();
-      this.#failures.set(failure.cause, byPart);
+      const byPart = entryIn(this.#failures, failure.cause, () => new Map<number, FailureScalings>());
       for (const part of failure.parts ?? [NONE]) byPart.set(part, failure);
     }
   }

@@ -1,4 +1,5 @@
 /** Accumulates an amount, such as downtime, by replication and category. */
+import { entryIn } from "../../kernel/entry-in.ts";
 import { NumberList } from "./number-list.ts";
 
 /**
@@ -14,11 +15,7 @@ export class CategoryTotalsAccumulator {
    * calls.
    */
   add(code: number, amount: number, index: number): void {
-    let numbers = this.#byCode.get(code);
-    if (numbers === undefined) {
-      numbers = new NumberList();
-      this.#byCode.set(code, numbers);
-    }
+    const numbers = entryIn(this.#byCode, code, () => new NumberList());
     numbers.padTo(index);
     if (numbers.length === index) numbers.push(amount);
     else numbers.addToLast(amount);

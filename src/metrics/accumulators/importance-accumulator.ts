@@ -1,5 +1,6 @@
 /** Accumulates the sums over replications from which the importance measures of components are estimated. */
 
+import { entryIn } from "../../kernel/entry-in.ts";
 import { PARAMETER_SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { FAILED_COMPONENTS_TABLE } from "../../tables/tables.ts";
@@ -106,9 +107,8 @@ export class ImportanceAccumulator {
   }
 
   #sumsOf(part: number): ComponentImportanceSums[] {
-    let sums = this.#parts.get(part);
-    if (sums === undefined) {
-      sums = this.services.map(() => ({
+    return entryIn(this.#parts, part, () =>
+      this.services.map(() => ({
         failedCount: 0,
         failed: 0,
         failedSquares: 0,
@@ -125,10 +125,8 @@ export class ImportanceAccumulator {
         directFailed: 0,
         directCritical: 0,
         directDown: 0,
-      }));
-      this.#parts.set(part, sums);
-    }
-    return sums;
+      })),
+    );
   }
 }
 

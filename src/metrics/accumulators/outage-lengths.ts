@@ -1,4 +1,5 @@
 /** Counts the simulated outages of one service by root cause and length, without their weights. */
+import { entryIn } from "../../kernel/entry-in.ts";
 import { sum } from "../../statistics/sum.ts";
 
 /** The classes of length: below 1 s, and then one for each power of two. */
@@ -13,11 +14,7 @@ export class OutageLengthCounts {
   readonly #longest = new Map<number, number>();
 
   add(cause: number, seconds: number): void {
-    let counts = this.#counts.get(cause);
-    if (counts === undefined) {
-      counts = new Float64Array(LENGTH_CLASSES);
-      this.#counts.set(cause, counts);
-    }
+    const counts = entryIn(this.#counts, cause, () => new Float64Array(LENGTH_CLASSES));
     counts[lengthClassOf(seconds)]++;
     if (seconds > this.longestOf(cause)) this.#longest.set(cause, seconds);
   }

@@ -4,6 +4,7 @@
  */
 
 import { MIGRATION_OUTCOMES, MIGRATION_REASONS } from "../../engine/mechanisms/migration/outcomes.ts";
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Model } from "../../model/model.ts";
 import { OVERLOAD_RESOURCES } from "../../model/overload.ts";
 import { allComponentNames, causeNames } from "../../model/parts.ts";
@@ -27,7 +28,7 @@ const DICTIONARIES = new WeakMap<Model, Record<string, readonly string[]>>();
  * result tables index into, keyed by the name of the list.
  */
 export function nameDictionariesOf(model: Model): Record<string, readonly string[]> {
-  const known = DICTIONARIES.get(model) ?? {
+  return entryIn(DICTIONARIES, model, () => ({
     variants: [model.name],
     services: model.services.map(({ name }) => name),
     causes: causeNames(model),
@@ -43,9 +44,7 @@ export function nameDictionariesOf(model: Model): Record<string, readonly string
     outcomes: MIGRATION_OUTCOMES,
     quorum_event_kinds: QUORUM_EVENT_KINDS,
     quorum_event_triggers: QUORUM_EVENT_TRIGGERS,
-  };
-  DICTIONARIES.set(model, known);
-  return known;
+  }));
 }
 
 /** The limits that the stored rows of a run must respect. */

@@ -1,4 +1,5 @@
 /** A trie of small sets of numbers, which finds the smallest stored subset of a given set. */
+import { entryIn } from "../../kernel/entry-in.ts";
 
 interface Node<Value> {
   children?: Map<number, Node<Value>>;
@@ -13,8 +14,7 @@ export class SubsetIndex<Value> {
     let node = this.#root;
     for (const member of members) {
       node.children ??= new Map();
-      const child = node.children.get(member) ?? {};
-      node.children.set(member, child);
+      const child = entryIn(node.children, member, () => ({}));
       node = child;
     }
     node.value = value;

@@ -1,4 +1,5 @@
 /** Derives warnings about blocked drains and waiting rollouts from the results of a run. */
+import { sum } from "../../statistics/sum.ts";
 import { YEAR } from "../../text/units.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import type { ActivityColumn, RunAccumulator } from "../accumulators/run-accumulator.ts";
@@ -19,8 +20,7 @@ type MaintenanceRecord = RolloutRun & Pick<RunAccumulator, "replications" | "act
 
 export function maintenanceWarnings(run: MaintenanceRecord): Warning[] {
   const { activity, model, replications } = run;
-  const meanOf = (column: ActivityColumn): number =>
-    activity[column].values().reduce((sum, value) => sum + value, 0) / replications;
+  const meanOf = (column: ActivityColumn): number => sum(activity[column].values()) / replications;
   const blocked = meanOf("drains_blocked");
   const waiting = meanOf("rollout_waiting_s");
   const late = lateChangeWarnings(run);

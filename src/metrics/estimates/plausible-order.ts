@@ -3,6 +3,7 @@
  * applied to both.
  */
 
+import { sumBy } from "../../statistics/sum.ts";
 import {
   type AssumptionErrorSampler,
   type DowntimeFormula,
@@ -93,27 +94,25 @@ export class DesignRankingTest {
    * designs. Two designs share an assumption if it governs a setting with the same path in both.
    */
   #numbered({ settings, dependences }: DowntimeFormula): NumberedDesign {
-    const known = this.#designs.get(dependences);
-    if (known !== undefined) return known;
-    const shared = new Map<number, number>();
-    for (const [assumption, alike] of groupByKey(settings, (setting) => setting.assumption)) {
-      const [number = this.#assumptions++] = alike.flatMap(({ name }) => this.#numberOf.get(name) ?? []);
-      for (const { name } of alike) this.#numberOf.set(name, number);
-      shared.set(assumption, number);
-    }
-    const numbers = settings.map(({ assumption }) => shared.get(assumption)!);
-    const renumbered = settings.map((setting, i) => ({ ...setting, assumption: numbers[i] }));
-    const design = {
-      numbers,
-      sample: downtimeTermSampler({ settings: renumbered, dependences }, this.#errorsOf),
-    };
-    this.#designs.set(dependences, design);
-    return design;
+    return this.#designs.getOrInsertComputed(dependences, () => {
+      const shared = new Map<number, number>();
+      for (const [assumption, alike] of groupByKey(settings, (setting) => setting.assumption)) {
+        const [number = this.#assumptions++] = alike.flatMap(({ name }) => this.#numberOf.get(name) ?? []);
+        for (const { name } of alike) this.#numberOf.set(name, number);
+        shared.set(assumption, number);
+      }
+      const numbers = settings.map(({ assumption }) => shared.get(assumption)!);
+      const renumbered = settings.map((setting, i) => ({ ...setting, assumption: numbers[i] }));
+      return {
+        numbers,
+        sample: downtimeTermSampler({ settings: renumbered, dependences }, this.#errorsOf),
+      };
+    });
   }
 }
 
 function isSame(a: readonly DowntimeTerm[], b: readonly DowntimeTerm[] | undefined): boolean {
   if (b === undefined) return false;
-  const variance = [...a, ...b].reduce((sum, term) => sum + (term.variance ?? 0), 0);
+  const variance = sumBy([...a, ...b], (term) => term.variance ?? 0);
   return Math.abs(totalTermDowntime(a) - totalTermDowntime(b)) <= NOISE * Math.sqrt(variance);
 }

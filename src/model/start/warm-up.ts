@@ -13,6 +13,7 @@ import {
   mean,
   uniform,
 } from "../../kernel/distributions.ts";
+import { entryIn } from "../../kernel/entry-in.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import type { FailureProcess } from "../failures.ts";
 import { DAY, WEEK } from "../hours.ts";
@@ -187,16 +188,13 @@ export class SettlingTimes {
   }
 
   private waitForTest(tested: number, noticed: Distribution | undefined): Distribution {
-    const wait = this.waitsForTests.get(tested) ?? uniform(0, tested);
-    this.waitsForTests.set(tested, wait);
+    const wait = entryIn(this.waitsForTests, tested, () => uniform(0, tested));
     const isSooner = noticed && mean(noticed) < Infinity && this.tailOf(noticed).needs < tested;
     return isSooner ? noticed : wait;
   }
 
   tailOf(duration: Distribution): DurationTail {
-    const tail = this.tails.get(duration) ?? new DurationTail(duration, this.observed);
-    this.tails.set(duration, tail);
-    return tail;
+    return entryIn(this.tails, duration, () => new DurationTail(duration, this.observed));
   }
 }
 

@@ -1,5 +1,6 @@
 /** Describes all that the model says about an instance, quorum or service, apart from its name and index. */
 
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Model } from "../model.ts";
 import type { ComponentRef } from "../services.ts";
 import { servicesReachedFrom } from "./graph/reach.ts";
@@ -124,8 +125,7 @@ export class ComponentTraits {
   #mention(kind: string, indexes: readonly number[], fact: unknown): void {
     if (kind === "host" || kind === "domain" || indexes.length === 0) return;
     const text = JSON.stringify(fact);
-    const code = this.#codes.get(text) ?? this.#codes.size;
-    this.#codes.set(text, code);
+    const code = entryIn(this.#codes, text, () => this.#codes.size);
     for (const index of indexes) {
       const mentions = this.#mentions.get(`${kind} ${index}`) ?? [];
       mentions.push(code);

@@ -2,6 +2,7 @@
  * Finds the copies of a service that the model treats alike, so that their expected values are equal. Where
  * it is in doubt, it tells them apart.
  */
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Model } from "../model.ts";
 import type { ComponentRef } from "../services.ts";
 import { ComponentTraits } from "./component-traits.ts";
@@ -41,8 +42,7 @@ function describe(
     const key = `${kind} ${index}`;
     if (kind === "host" || kind === "domain" || shared.has(key)) return key;
     parts.set(key, { kind, index });
-    if (!numbers.has(key)) numbers.set(key, `#${numbers.size}`);
-    return numbers.get(key) as string;
+    return entryIn(numbers, key, () => `#${numbers.size}`);
   };
   labelOf({ kind: "service", index: service });
   const descriptions: unknown[] = [];

@@ -2,6 +2,7 @@
  * Determines, from the services' k-of-n requirements alone, whether one service being up implies that another
  * is up.
  */
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { ComponentRef, Service, ServiceRequirement } from "../services.ts";
 
 const nameOf = ({ kind, index }: ComponentRef) => `${kind} ${index}`;
@@ -46,8 +47,7 @@ function listersByPart(termSets: readonly (readonly TermSet[])[]): Map<string, n
   const listers = new Map<string, number[]>();
   for (const [service, terms] of termSets.entries()) {
     for (const part of terms.flatMap(({ parts }) => [...parts])) {
-      if (!listers.has(part)) listers.set(part, []);
-      listers.get(part)?.push(service);
+      entryIn(listers, part, () => []).push(service);
     }
   }
   return listers;

@@ -1,4 +1,5 @@
 /** The k-of-n structure of a model: what each component needs, and which single failures take it down. */
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Model } from "../model.ts";
 import type { ComponentRef, ServiceRequirement } from "../services.ts";
 
@@ -48,11 +49,9 @@ export function componentUpPredicate(
   const isUp = (part: ComponentRef): boolean => {
     if (part.kind !== "service" && part.kind !== "quorum") return isLeafUp(part);
     const key = `${part.kind} ${part.index}`;
-    const answer =
-      known.get(key) ??
-      serviceOrQuorumRequirements(model, part).every(({ need, parts }) => parts.filter(isUp).length >= need);
-    known.set(key, answer);
-    return answer;
+    return entryIn(known, key, () =>
+      serviceOrQuorumRequirements(model, part).every(({ need, parts }) => parts.filter(isUp).length >= need),
+    );
   };
   return isUp;
 }

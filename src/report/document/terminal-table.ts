@@ -6,7 +6,7 @@
 import { groupByKey } from "../../text/format/grouped.ts";
 import { joinEstimateAndInterval } from "../../text/format/rough.ts";
 import { wrapText } from "../../text/wrap.ts";
-import type { Colors, TerminalAppearance } from "../terminal/appearance.ts";
+import type { Colors, TerminalAppearance } from "../terminal/standard.ts";
 import {
   type Cell,
   type ColumnHead,

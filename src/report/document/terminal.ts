@@ -1,7 +1,7 @@
 /** Renders a document as text that fits the width of a terminal. */
 
 import { wrapText } from "../../text/wrap.ts";
-import type { TerminalAppearance } from "../terminal/appearance.ts";
+import type { TerminalAppearance } from "../terminal/standard.ts";
 import {
   type Block,
   type Blocks,

@@ -160,8 +160,7 @@ export function sweepTableRowsOf({ sweep, designs, sensitivities }: SweepOutcome
 
 export async function readSweepTableRows(folder: string): Promise<SweepTableRows> {
   const path = verifiedResultFilePath(folder, SWEEP_FILE);
-  const source = await openTable(path);
-  await source.close();
+  await using source = await openTable(path);
   return {
     points: await readRows(path, {
       name: "sweep",
@@ -223,8 +222,7 @@ async function readDesignRows(
   path: string,
   run: SweepManifest,
 ): Promise<{ rows: SweepRow[]; currency: string }> {
-  const source = await openTable(path);
-  await source.close();
+  await using source = await openTable(path);
   const units = new Map(source.columns.map(({ name, unit }) => [name, unit]));
   const column = (name: string, type: ColumnType): ColumnDefinition => ({
     name,

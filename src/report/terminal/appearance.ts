@@ -2,34 +2,21 @@
  * Detects color support and line width for each output stream separately, because one stream may be a
  * terminal and the other a pipe.
  */
+
 import type { WriteStream } from "node:tty";
 import { styleText } from "node:util";
+import {
+  type Colors,
+  colorsWith,
+  NO_COLORS,
+  STANDARD_TERMINAL,
+  type Style,
+  type TerminalAppearance,
+} from "./standard.ts";
 import { markEscapeCodesTrusted } from "./trusted-codes.ts";
 
-const STYLES = ["bold", "dim", "green", "red", "yellow"] as const;
-type Style = (typeof STYLES)[number];
-
-export type Colors = Readonly<Record<Style, (text: string) => string>>;
-
-function colorsWith(paint: (style: Style, text: string) => string): Colors {
-  return Object.fromEntries(STYLES.map((style) => [style, (text: string) => paint(style, text)])) as Colors;
-}
-
-export const NO_COLORS = colorsWith((_, text) => text);
-
-/** The colors and the line width, in characters, with which to render terminal output. */
-export interface TerminalAppearance {
-  readonly colors: Colors;
-  readonly width: number;
-}
-
-/** The line width to use if the stream does not report one, in characters. */
-const WIDTH_UNKNOWN = 80;
 /** The maximum line width in characters, because longer lines are hard to read. */
 const WIDTH_MAX = 110;
-
-/** A summary is fitted to this terminal, so that its content is the same on every other. */
-export const STANDARD_TERMINAL: TerminalAppearance = { colors: NO_COLORS, width: WIDTH_UNKNOWN };
 
 type Stream = Pick<WriteStream, "isTTY" | "columns">;
 
@@ -49,7 +36,7 @@ function withTrustedStyle(style: Style, text: string): string {
 }
 
 export function terminalWidthOf(stream: Stream): number {
-  return Math.min(stream.columns || WIDTH_UNKNOWN, WIDTH_MAX);
+  return Math.min(stream.columns || STANDARD_TERMINAL.width, WIDTH_MAX);
 }
 
 /** The escape sequence that erases the current line of a terminal. */

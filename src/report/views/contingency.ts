@@ -233,7 +233,7 @@ function cutSetSection(
   { candidates, duration }: ContingencyOutcome,
 ): Blocks {
   const rowsOf = (groups: readonly CutSetGroup[]): { name: string; group?: CutSetGroup }[] => {
-    const omitted = groups.slice(ROWS_MAX).reduce((sum, { sets }) => sum + sets.length, 0);
+    const omitted = sumBy(groups.slice(ROWS_MAX), ({ sets }) => sets.length);
     const rows = groups.slice(0, ROWS_MAX).map((group) => ({ name: cutSetText(group, candidates), group }));
     return omitted === 0 ? rows : [...rows, { name: `and ${formatCountWithNoun(omitted, "more set")}` }];
   };

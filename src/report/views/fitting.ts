@@ -2,7 +2,7 @@
 import { type Blocks, type Document, flattenBlocks } from "../document/document.ts";
 import { renderTerminal } from "../document/terminal.ts";
 import { fitsWithoutWrapping } from "../document/terminal-table.ts";
-import { STANDARD_TERMINAL } from "../terminal/appearance.ts";
+import { STANDARD_TERMINAL } from "../terminal/standard.ts";
 
 /** Builds each of `choices` until one `fits`, and returns that one, or else the last. */
 export function firstFitting<Choice, Built>(

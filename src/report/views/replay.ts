@@ -30,7 +30,7 @@ import {
 import { renderBlocksForTerminal, renderTerminal } from "../document/terminal.ts";
 import { type EventLine, linePerEvent, mergedEventLines } from "../narrative/event-text.ts";
 import { explanationLines } from "../narrative/explanation-text.ts";
-import type { TerminalAppearance } from "../terminal/appearance.ts";
+import type { TerminalAppearance } from "../terminal/standard.ts";
 
 /**
  * `ROWS_MAX` limits the rows in the table of outages. `NAMES_MAX` limits the names in a line of an incident's

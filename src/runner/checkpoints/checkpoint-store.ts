@@ -160,8 +160,7 @@ export class CheckpointStore {
 
   #index(blocks: readonly StoredCheckpointBlock[]): void {
     for (const block of blocks) {
-      if (!this.#stored.has(block.design)) this.#stored.set(block.design, []);
-      this.#stored.get(block.design)?.push(block);
+      this.#stored.getOrInsertComputed(block.design, () => []).push(block);
     }
   }
 }

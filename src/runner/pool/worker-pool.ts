@@ -135,6 +135,10 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
     await this.#destroyed;
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   /** Returns the error to report when `task` ends in `failure` because of a bug. */
   protected abstract errorOf(failure: Failure, task: Task): Error;
 

@@ -60,7 +60,7 @@ export interface WorstOutage {
 export async function worstOutage(run: RunWithOutages, service: string): Promise<WorstOutage | undefined> {
   const { outages, replications } = await outagesOf(run, service);
   const observed = replications * (run.model.horizon - run.model.warmUp);
-  const totalWeight = outages.reduce((sum, { weight }) => sum + weight, 0);
+  const totalWeight = sumBy(outages, ({ weight }) => weight);
   const enough = Math.min(observed / RETURN_PERIOD, totalWeight / OUTAGES_LEAST);
   let expected = 0;
   for (const { weight, ...outage } of outages.sort((a, b) => b.duration - a.duration)) {

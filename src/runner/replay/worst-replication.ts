@@ -50,17 +50,13 @@ export async function worstSimulatedReplication(
 ): Promise<WorstReplication> {
   const search = new Search(model.services.findIndex(({ name }) => name === service));
   const started = performance.now();
-  const pool = new ReplicationPool({ workers }, 1);
-  try {
-    await deliverReplicationsInOrder(pool.runner(model), { seed, first: 0, count }, ({ batches }) => {
-      const { columns, rows } = taskRowsForTable(batches, REPLICATIONS_TABLE);
-      search.add(columns, rows);
-      const elapsed = secondsSince(started);
-      onProgress({ phase: "run", done: search.worst.of, of: count, elapsed });
-    });
-  } finally {
-    await pool.close();
-  }
+  await using pool = new ReplicationPool({ workers }, 1);
+  await deliverReplicationsInOrder(pool.runner(model), { seed, first: 0, count }, ({ batches }) => {
+    const { columns, rows } = taskRowsForTable(batches, REPLICATIONS_TABLE);
+    search.add(columns, rows);
+    const elapsed = secondsSince(started);
+    onProgress({ phase: "run", done: search.worst.of, of: count, elapsed });
+  });
   return search.worst;
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { fixed } from "../../kernel/distributions.ts";
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import type { CommonCause } from "../../model/common-causes.ts";
 import type { Datastore } from "../../model/datastores.ts";
@@ -208,9 +209,7 @@ export class Compilation {
    * if it is new.
    */
   cause(name: string): number {
-    const index = this.#causes.get(name) ?? this.causes.push(name) - 1;
-    this.#causes.set(name, index);
-    return index;
+    return entryIn(this.#causes, name, () => this.causes.push(name) - 1);
   }
 
   nameOf(owner: FailureOwnerKind, subject: number): string {

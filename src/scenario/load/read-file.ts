@@ -2,9 +2,11 @@
  * Reads untrusted files, with a limit on their size. A scenario can name only files in or below its own
  * folder or a folder that the user allows.
  */
-import { closeSync, constants, fstatSync, openSync, readSync, realpathSync, statSync } from "node:fs";
+
+import { constants, fstatSync, readSync, realpathSync, statSync } from "node:fs";
 import { dirname, isAbsolute, relative, resolve, sep } from "node:path";
 import { isatty } from "node:tty";
+import { openFile } from "../../storage/closing.ts";
 
 /** Signals that a file cannot be read. The message gives the reason and never includes the file's content. */
 export class UnreadableFileError extends Error {
@@ -116,12 +118,8 @@ function bytesAt(file: string, maxBytes: number, mayBePipe: boolean): Buffer {
   if (!stats.isFile() && !(mayBePipe && (stats.isFIFO() || SHELL_STREAM_PATH.test(file))))
     throw new UnreadableFileError(`this is a ${stats.isFIFO() ? "pipe" : "device"}, not a file`);
   // Without O_NONBLOCK, opening a pipe that has no writer would block forever.
-  const descriptor = openSync(file, constants.O_RDONLY | constants.O_NONBLOCK);
-  try {
-    return bytesIn(descriptor, maxBytes);
-  } finally {
-    closeSync(descriptor);
-  }
+  using opened = openFile(file, constants.O_RDONLY | constants.O_NONBLOCK);
+  return bytesIn(opened.descriptor, maxBytes);
 }
 
 const CHUNK = 65_536;

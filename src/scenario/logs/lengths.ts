@@ -1,4 +1,5 @@
 /** Parses durations as logs write them, and recognizes the names of the columns that hold them. */
+import { sumBy } from "../../statistics/sum.ts";
 import { DAY, HOUR, parseNumberWithUnit, YEAR } from "../../text/units.ts";
 
 const UNITS: readonly (readonly [unit: string, seconds: number, spellings: string])[] = [
@@ -111,10 +112,7 @@ function secondsIn(text: string, unit: string | undefined): ParsedDuration {
     return [7 * DAY, DAY, HOUR, 60, 1].reduce((sum, step, i) => sum + step * Number(iso[i + 1] ?? 0), 0);
   const terms = [...text.matchAll(TERM)];
   if (terms.length === 0 || terms.map(([term]) => term).join("") !== text) return "invalid";
-  return terms.reduce(
-    (sum, [, number, word]) => sum + Number(number.replace(",", ".")) * stepOf(word, text),
-    0,
-  );
+  return sumBy(terms, ([, number, word]) => Number(number.replace(",", ".")) * stepOf(word, text));
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Reads the components that each row of a log names. */
+import { entryIn } from "../../kernel/entry-in.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
 import { objectOrEmpty, trimmedTextOrEmpty } from "../../text/json/values.ts";
 import { isSerializedObjectOrList, parseJsonOrPythonLiteral, referencedRecordName } from "./cell-values.ts";
@@ -119,11 +120,7 @@ export class RowComponentReader {
     // survives a rename. An ID from a separate column may not be unique, so the key combines it with the name
     // and group.
     const key = mention.id ? `\0${column}\0${id}` : `${canonical}\0${id}\0${group.toLowerCase()}`;
-    let part = this.#parts.get(key);
-    if (part === undefined) {
-      part = { name, longNames: [] };
-      this.#parts.set(key, part);
-    }
+    const part = entryIn(this.#parts, key, () => ({ name, longNames: [] }));
     if (part.longNames.length === 0 || (part.longNames[0] === "" && fullName !== "")) {
       const inGroup = group === "" ? "" : `${group}/${name}`;
       part.longNames = [fullName, inGroup, id === "" ? inGroup : `${name} (${id})`];

@@ -1,5 +1,6 @@
 /** The key `demand` of clusters and instance groups, which is the utilization of an instance's vCPUs. */
 
+import { entryIn } from "../../kernel/entry-in.ts";
 import type { CpuDemandProfile } from "../../model/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { HOUR } from "../../text/units.ts";
@@ -66,9 +67,7 @@ interface ClusterWithDemand {
 const surplusScales = new WeakMap<ClusterWithDemand, number>();
 
 function cachedSurplusScaleOf(cluster: ClusterWithDemand): number {
-  const scale = surplusScales.get(cluster) ?? surplusScaleOf(cluster);
-  surplusScales.set(cluster, scale);
-  return scale;
+  return entryIn(surplusScales, cluster, () => surplusScaleOf(cluster));
 }
 
 /** Returns the CPU demand of a group. What the group leaves open is as in its cluster. */

@@ -5,6 +5,7 @@
 
 import { SITE_WIDE_ERROR_FACTORS } from "../../catalog/plausible-ranges.ts";
 import { StateArrays } from "../../kernel/arrays.ts";
+import { entryIn } from "../../kernel/entry-in.ts";
 import { RandomStreams } from "../../kernel/streams.ts";
 import {
   type AssumptionErrorSampler,
@@ -51,6 +52,5 @@ export const sampleErrorsWithSiteFactor: AssumptionErrorSampler = (value) => {
 };
 
 function cached(cache: Map<string, Float64Array>, key: string, compute: () => Float64Array): Float64Array {
-  if (!cache.has(key)) cache.set(key, compute());
-  return cache.get(key)!;
+  return entryIn(cache, key, () => compute());
 }

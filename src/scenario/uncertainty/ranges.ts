@@ -4,6 +4,7 @@
  * schema types. An uncertain percentage that is used as a map key is written `unknown 5%..20%: rack`.
  */
 
+import { entryIn } from "../../kernel/entry-in.ts";
 import { locateDiagnostic, type ScenarioSource } from "../load/problems.ts";
 import { formatKeyPath, isMap, type KeyPath, type RawMap } from "../paths.ts";
 import { type Diagnostic, InvalidValueError } from "../schema/config-node.ts";
@@ -61,8 +62,7 @@ export function substituteUncertainParameters(
       // single parameter.
       const { file, line, column } = locateDiagnostic(source, { path: place, message: "" });
       const spot = `${file}:${line}:${column} ${text}`;
-      const input = inputs.get(spot) ?? formatKeyPath(name);
-      inputs.set(spot, input);
+      const input = entryIn(inputs, spot, () => formatKeyPath(name));
       const range = { ...parseUncertainRange(text, path), path, text: String(text), input };
       ranges.push(range);
       return valueAtQuantile(range, levelOf(input));

@@ -3,7 +3,9 @@
  * of the variance between grid points that it explains alone, with all its values equally likely. The
  * remainder is due to interactions.
  */
+
 import type { Interval } from "../interval.ts";
+import { sumBy } from "../sum.ts";
 import {
   bootstrapSensitivityIntervals,
   type ReplicationGroupMeans,
@@ -28,10 +30,8 @@ export function mainEffectVarianceShares(
   const parameters = levels[0].map((_, parameter) => meansByLevel(levels, outputs, parameter));
   const shares = (_: Float64Array, groups: Float64Array) => {
     const spread = (means: readonly ReplicationGroupMeans[]) =>
-      means.reduce(
-        (sum, output) => sum + unbiasedDifferenceProduct(output, center, output, center, groups),
-        0,
-      ) / means.length;
+      sumBy(means, (output) => unbiasedDifferenceProduct(output, center, output, center, groups)) /
+      means.length;
     const totalVariance = spread(outputs);
     return parameters.map((means) => [totalVariance > 0 ? spread(means) / totalVariance : Number.NaN]);
   };
@@ -61,7 +61,5 @@ function meansByLevel(
 }
 
 function meanOf(outputs: readonly ReplicationGroupMeans[]): ReplicationGroupMeans {
-  return outputs[0].map(
-    (_, group) => outputs.reduce((sum, output) => sum + output[group], 0) / outputs.length,
-  );
+  return outputs[0].map((_, group) => sumBy(outputs, (output) => output[group]) / outputs.length);
 }

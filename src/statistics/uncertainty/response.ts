@@ -4,7 +4,9 @@
  * variable z. Terms in z and z^2 are then added one at a time, as long as they improve the fit enough
  * (forward selection).
  */
+
 import { momentsOf } from "../moments.ts";
+import { sumBy } from "../sum.ts";
 
 export interface ResponseSurface {
   /**
@@ -61,9 +63,7 @@ export function fitResponseSurface(scores: readonly Float64Array[], values: Floa
   }
   const effects = scores.map((_, input) => {
     const inputTerms = taken.filter((term) => term.input === input);
-    return values.map((_, sample) =>
-      inputTerms.reduce((sum, { raw, slope }) => sum + slope * raw[sample], 0),
-    );
+    return values.map((_, sample) => sumBy(inputTerms, ({ raw, slope }) => slope * raw[sample]));
   });
   return { effects, residuals, unexplained: unexplained() };
 }

@@ -14,8 +14,7 @@ export async function openCombinedTable(parts: readonly ResultTableFile[]): Prom
   let columns: readonly StoredColumnDescription[] | undefined;
   let metadata: [string, string][] | undefined;
   for (const { path, run } of parts) {
-    const source = await openTable(path, run);
-    await source.close();
+    await using source = await openTable(path, run);
     columns = sharedColumns(columns ?? source.columns, source.columns);
     const own = source.schema.metadata;
     metadata = (metadata ?? [...own]).filter(([key, value]) => own.get(key) === value);
@@ -32,7 +31,7 @@ export async function openCombinedTable(parts: readonly ResultTableFile[]): Prom
     async *batches() {
       for (const part of parts) yield* batchesOf(part, schema);
     },
-    close: async () => {},
+    [Symbol.asyncDispose]: async () => {},
   };
 }
 
@@ -55,17 +54,11 @@ function sharedColumns(
 }
 
 async function* batchesOf({ path, run }: ResultTableFile, schema: Schema): AsyncGenerator<RecordBatch> {
-  const source = await openTable(path, run);
-  try {
-    const positions = schema.fields.map((field) =>
-      source.columns.findIndex(({ name }) => name === field.name),
-    );
-    const type = new Struct(schema.fields);
-    for await (const { data, numRows: length } of source.batches()) {
-      const children = positions.map((position) => data.children[position]);
-      yield new RecordBatch(schema, makeData({ type, length, nullCount: 0, children }));
-    }
-  } finally {
-    await source.close();
+  await using source = await openTable(path, run);
+  const positions = schema.fields.map((field) => source.columns.findIndex(({ name }) => name === field.name));
+  const type = new Struct(schema.fields);
+  for await (const { data, numRows: length } of source.batches()) {
+    const children = positions.map((position) => data.children[position]);
+    yield new RecordBatch(schema, makeData({ type, length, nullCount: 0, children }));
   }
 }

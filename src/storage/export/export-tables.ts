@@ -117,21 +117,19 @@ async function exportTable(
   file: AtomicFileWriter,
   { format, signal, onProgress }: ExportOptions,
 ): Promise<number> {
-  const source = await (table.parts ? openCombinedTable(table.parts) : openTable(table.path, table.run));
+  await using source = await (table.parts
+    ? openCombinedTable(table.parts)
+    : openTable(table.path, table.run));
   let rows = 0;
-  try {
-    const target = new EXPORTS[format](source, file);
-    for await (const batch of source.batches()) {
-      signal?.throwIfAborted();
-      await target.write(batch);
-      rows += batch.numRows;
-      onProgress?.(table, rows);
-    }
-    if (rows !== (table.rows ?? rows))
-      throw damagedFileError(table.path, `it has ${rows} rows, but the run recorded ${table.rows}`);
-    await target.end();
-  } finally {
-    await source.close();
+  const target = new EXPORTS[format](source, file);
+  for await (const batch of source.batches()) {
+    signal?.throwIfAborted();
+    await target.write(batch);
+    rows += batch.numRows;
+    onProgress?.(table, rows);
   }
+  if (rows !== (table.rows ?? rows))
+    throw damagedFileError(table.path, `it has ${rows} rows, but the run recorded ${table.rows}`);
+  await target.end();
   return rows;
 }

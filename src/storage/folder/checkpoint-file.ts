@@ -4,7 +4,7 @@
  * combines the run's key with a hash of the header, so writing the same checkpoint twice gives one file.
  */
 
-import { closeSync, openSync, readSync } from "node:fs";
+import { readSync } from "node:fs";
 import { basename, join } from "node:path";
 import { z } from "zod";
 import {
@@ -15,6 +15,7 @@ import {
 } from "../../tables/table.ts";
 import { RESULT_TABLES } from "../../tables/tables.ts";
 import { writeAtomically } from "../atomic-file.ts";
+import { openFile } from "../closing.ts";
 import { crc32 } from "../crc32.ts";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
 import { CHECKPOINT_NAME_PATTERN } from "../run-folder.ts";
@@ -199,16 +200,12 @@ export function resultTableNamed(name: string): TableDefinition {
 /** Fills `arrays` in order with the bytes of a file from offset `start`, stopping at the end of the file. */
 function readAt<Bytes extends Uint8Array>(path: string, start: number, arrays: Bytes[]): Bytes[] {
   withFileErrorContext(path, "read", () => {
-    const descriptor = openSync(path, "r");
-    try {
-      let position = start;
-      for (const array of arrays) {
-        for (let done = 0, read = 1; done < array.length && read > 0; done += read)
-          read = readSync(descriptor, array, done, array.length - done, position + done);
-        position += array.length;
-      }
-    } finally {
-      closeSync(descriptor);
+    using opened = openFile(path, "r");
+    let position = start;
+    for (const array of arrays) {
+      for (let done = 0, read = 1; done < array.length && read > 0; done += read)
+        read = readSync(opened.descriptor, array, done, array.length - done, position + done);
+      position += array.length;
     }
   });
   return arrays;

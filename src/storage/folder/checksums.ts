@@ -3,9 +3,10 @@
  * it also lists the SHA256SUMS file in each variant's subfolder.
  */
 
-import { closeSync, openSync, readdirSync, readSync, statSync } from "node:fs";
+import { readdirSync, readSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { writeAtomically } from "../atomic-file.ts";
+import { openFile } from "../closing.ts";
 import { format1FileNames } from "../migrations/format-1-folder.ts";
 import { damagedFileError, ResultsError, unlessDamaged, withFileErrorContext } from "../results-error.ts";
 import { CHECKSUMS_FILE, RESULT_FILE_NAMES, RUN_MANIFEST_FILE, writeJson } from "../run-folder.ts";
@@ -154,11 +155,7 @@ export function checksumOf(path: string): string {
 
 function* chunksOf(path: string, size: number): Generator<Uint8Array> {
   const chunk = Buffer.allocUnsafe(Math.min(size + 1, 1 << 20));
-  const descriptor = openSync(path, "r");
-  try {
-    for (let read = readSync(descriptor, chunk); read > 0; read = readSync(descriptor, chunk))
-      yield chunk.subarray(0, read);
-  } finally {
-    closeSync(descriptor);
-  }
+  using opened = openFile(path, "r");
+  for (let read = readSync(opened.descriptor, chunk); read > 0; read = readSync(opened.descriptor, chunk))
+    yield chunk.subarray(0, read);
 }

@@ -2,18 +2,10 @@
  * Provides file system helpers for untrusted folders. Entries are inspected without following symbolic links,
  * and only regular files are read.
  */
-import {
-  closeSync,
-  existsSync,
-  lstatSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  readSync,
-  rmdirSync,
-  statSync,
-} from "node:fs";
+
+import { existsSync, lstatSync, mkdirSync, readFileSync, readSync, rmdirSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { openFile } from "../closing.ts";
 import {
   damagedFileError,
   describeFileError,
@@ -77,13 +69,9 @@ export function edgeOfFile(path: string, edge: "start" | "end"): string {
   const size = sizeOfFile(path);
   const bytes = Buffer.alloc(Math.min(size, EDGE_BYTES));
   return withFileErrorContext(path, "read", () => {
-    const descriptor = openSync(path, "r");
-    try {
-      readSync(descriptor, bytes, { position: edge === "start" ? 0 : size - bytes.length });
-      return bytes.toString();
-    } finally {
-      closeSync(descriptor);
-    }
+    using opened = openFile(path, "r");
+    readSync(opened.descriptor, bytes, { position: edge === "start" ? 0 : size - bytes.length });
+    return bytes.toString();
   });
 }
 

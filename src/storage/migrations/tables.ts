@@ -124,7 +124,7 @@ export async function openTable(path: string, run?: RunObservedTime): Promise<Ta
       source = MIGRATIONS[format](source, table, run);
     return stored === STORED_FORMAT ? source : withMetadata(source, { migrated_from_format: String(stored) });
   } catch (error) {
-    await file.close();
+    await file[Symbol.asyncDispose]();
     throw error;
   }
 }

@@ -6,6 +6,7 @@
 
 import { type SampledPlacement, sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
+import { sum } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import {
@@ -99,10 +100,6 @@ function canConverge(
     for (const host of moves.hostsOf(group))
       podsOnHost.set(host, [...(podsOnHost.get(host) ?? []), ...counts]);
   }
-  const sumOfLargest = (counts: number[]): number =>
-    counts
-      .sort((a, b) => b - a)
-      .slice(0, limit)
-      .reduce((sum, count) => sum + count, 0);
+  const sumOfLargest = (counts: number[]): number => sum(counts.sort((a, b) => b - a).slice(0, limit));
   return [...podsOnHost.values()].some((counts) => sumOfLargest(counts) >= minMembersLostToFail(of));
 }

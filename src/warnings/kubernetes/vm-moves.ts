@@ -1,4 +1,5 @@
 /** Determines where the VM of a Kubernetes node can go after the initial placement, and what moves it. */
+import { entryIn } from "../../kernel/entry-in.ts";
 import { isRebalanced } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 import type { PlacementRule } from "../../model/rules.ts";
@@ -29,13 +30,11 @@ export class VmMoveAnalyzer {
   hostsOf(group: number): readonly number[] {
     const { clusters, groups } = this.#model;
     const pins = this.#rules[group].filter(({ kind }) => kind === "pin");
-    const hosts =
-      this.#hosts.get(group) ??
+    return entryIn(this.#hosts, group, () =>
       clusters[groups[group].cluster].hosts.filter((host) =>
         pins.every(({ allowed }) => allowed[host] === 1),
-      );
-    this.#hosts.set(group, hosts);
-    return hosts;
+      ),
+    );
   }
 
   /** Returns the largest number of VMs of `group` that its hard rules allow on one host. */

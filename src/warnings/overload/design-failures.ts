@@ -13,6 +13,7 @@ import { mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import type { ScriptedEvent } from "../../model/script.ts";
 import { hostsAllowedByAffinity } from "../../model/structure/host-roles.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { confinedInstanceCounts } from "../capacity.ts";
@@ -110,7 +111,7 @@ class Site {
    */
   lostShare(failure: FailureToSurvive, { clusters }: NeededInstancesAndClusters): number {
     const { hosts } = this.#model;
-    const coresOf = (members: readonly number[]) => members.reduce((sum, host) => sum + hosts[host].cores, 0);
+    const coresOf = (members: readonly number[]) => sumBy(members, (host) => hosts[host].cores);
     // A host that is a VM counts only if the failure names it directly. If it goes down with an underlying
     // host or domain, the VM can restart elsewhere.
     const direct = [...failure.hosts].filter(
@@ -118,12 +119,11 @@ class Site {
         hosts[host].nestedIn === undefined ||
         failure.points.some(({ kind, index }) => kind === "host" && index === host),
     );
-    return clusters.reduce(
-      (sum, cluster) =>
-        sum +
-        (coresOf(direct.filter((host) => hosts[host].cluster === cluster)) /
-          coresOf(this.#model.clusters[cluster].hosts) || 0),
-      0,
+    return sumBy(
+      clusters,
+      (cluster) =>
+        coresOf(direct.filter((host) => hosts[host].cluster === cluster)) /
+          coresOf(this.#model.clusters[cluster].hosts) || 0,
     );
   }
 }

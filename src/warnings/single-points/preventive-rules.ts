@@ -1,5 +1,6 @@
 /** Finds the placement rules that keep a single host or domain from taking down a redundant group. */
 
+import { entryIn } from "../../kernel/entry-in.ts";
 import { migratesWhenEvicted } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { hostsAllowedByAffinity } from "../../model/structure/host-roles.ts";
@@ -48,9 +49,7 @@ export class PlacementRuleAdvisor {
     const { domains, hosts } = this.#model;
     const kind = domains[point]?.level ?? hosts[point - domains.length].cluster;
     const key = JSON.stringify([this.groupKeysOf(of), kind, minMembersLostToFail(of)]);
-    if (!this.#advice.has(key))
-      this.#advice.set(key, this.#advise(carriers, point, minMembersLostToFail(of) - 1, []));
-    return this.#advice.get(key);
+    return entryIn(this.#advice, key, () => this.#advise(carriers, point, minMembersLostToFail(of) - 1, []));
   }
 
   /**

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { PlaybackRecorder } from "../../../src/analysis/interactive/recorder.ts";
 import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { IncidentNarrator } from "../../../src/report/narrative/incident-narrative.ts";
-import { NO_COLORS } from "../../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../../src/report/terminal/standard.ts";
 import { replayText } from "../../../src/report/views/replay.ts";
 import { simulateReplayOverview } from "../../../src/runner/replay/replay.ts";
 import { DAY, YEAR } from "../../../src/text/units.ts";

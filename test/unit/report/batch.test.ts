@@ -7,7 +7,7 @@ import type { BatchManifest } from "../../../src/metrics/estimates/manifest.ts";
 import { renderHtml } from "../../../src/report/document/html.tsx";
 import { renderBlocksForTerminal, renderTerminal } from "../../../src/report/document/terminal.ts";
 import { type BatchReportData, readBatchData } from "../../../src/report/read/batch.ts";
-import { NO_COLORS } from "../../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../../src/report/terminal/standard.ts";
 import { batchDocument } from "../../../src/report/views/batch/page.ts";
 import { batchRows, batchSummary } from "../../../src/report/views/batch/summary.ts";
 import { commandsForBatch } from "../../../src/report/views/commands.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { renderBlocksForTerminal } from "../../../src/report/document/terminal.ts";
-import { NO_COLORS } from "../../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../../src/report/terminal/standard.ts";
 import { explainView } from "../../../src/report/views/explain.ts";
 import { type ExplainedValue, loadScenario } from "../../../src/scenario/index.ts";
 

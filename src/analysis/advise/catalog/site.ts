@@ -185,9 +185,7 @@ const sites = new WeakMap<PatchedDesign, CatalogDesignView>();
 
 /** Returns the catalog's view of `design`, which is cached. */
 export function catalogViewOf(design: PatchedDesign): CatalogDesignView {
-  const site = sites.get(design) ?? new CatalogDesignView(design);
-  sites.set(design, site);
-  return site;
+  return sites.getOrInsertComputed(design, () => new CatalogDesignView(design));
 }
 
 /** Returns whether the services can stay up after losing at least one instance of `group`. */

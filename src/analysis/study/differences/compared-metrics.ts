@@ -15,6 +15,7 @@ import { exceedancePseudoValues } from "../../../metrics/definitions/service/exc
 import type { UnseenFailure } from "../../../metrics/definitions/service/open-entries.ts";
 import { electionsByReplication } from "../../../metrics/estimates/quorums.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
+import { sum } from "../../../statistics/sum.ts";
 import { formatErrorBudgetSlo } from "../../../text/format/objective.ts";
 import { YEAR } from "../../../text/units.ts";
 
@@ -179,8 +180,7 @@ export const COMPARED_PLATFORM_METRICS = {
  * these values is then the total unmet demand over the total demand.
  */
 function unmetShares({ activity, replications }: PlatformRecords): Float64Array {
-  const demanded =
-    activity.demanded_cpu_core_s.values().reduce((sum, value) => sum + value, 0) / replications;
+  const demanded = sum(activity.demanded_cpu_core_s.values()) / replications;
   return activity.unmet_cpu_core_s.values().map((unmet) => (unmet > 0 ? unmet / demanded : 0));
 }
 

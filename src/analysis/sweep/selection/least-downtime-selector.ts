@@ -177,15 +177,15 @@ export class LeastDowntimeSelector implements DesignSelector {
 
   #checkOf(number: number): SequentialSloTester {
     const { eligible } = this.#input;
-    const check =
-      this.#checks.get(number) ??
-      new SequentialSloTester(this.#input, [number], {
-        ...this.#options,
-        confidence: 1 - this.#error / eligible.length,
-        hasSeenDowntime: eligible.some((other) => this.#downtimes(other).some((downtime) => downtime > 0)),
-      });
-    this.#checks.set(number, check);
-    return check;
+    return this.#checks.getOrInsertComputed(
+      number,
+      () =>
+        new SequentialSloTester(this.#input, [number], {
+          ...this.#options,
+          confidence: 1 - this.#error / eligible.length,
+          hasSeenDowntime: eligible.some((other) => this.#downtimes(other).some((downtime) => downtime > 0)),
+        }),
+    );
   }
 
   /**

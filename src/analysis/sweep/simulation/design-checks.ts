@@ -95,8 +95,7 @@ export class DesignWarningFinder {
    */
   #overrideWarnings(resolved: ResolvedScenario): Warning[] {
     const unchanged = (): ResolvedScenario | undefined => {
-      if (!this.#unchanged.has(resolved.name)) this.#unchanged.set(resolved.name, withoutOverrides(resolved));
-      return this.#unchanged.get(resolved.name);
+      return this.#unchanged.getOrInsertComputed(resolved.name, () => withoutOverrides(resolved));
     };
     const isToggled = (path: string): boolean =>
       this.#sweep.parameters.some(({ paths, values }) => {

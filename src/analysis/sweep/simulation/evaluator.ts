@@ -217,15 +217,13 @@ export class SweepEvaluator {
   /** Checks each structure once. After an interruption, which stops the workers, it uses this thread. */
   #sureOverloadOf(number: number): Promise<DesignOverload | undefined> {
     const key = this.#sweep.structures[number];
-    const found =
-      this.#overloads.get(key) ??
+    return this.#overloads.getOrInsertComputed(key, () =>
       this.#overloadOf(number).then((overload) =>
         overload === undefined && this.#options.signal?.aborted
           ? findFirstOverload(this.#sweep.designOf(number).model, this.study.judgedOf(number))
           : overload,
-      );
-    this.#overloads.set(key, found);
-    return found;
+      ),
+    );
   }
 
   /**

@@ -3,6 +3,7 @@
  * cautious, it assumes that a broken group takes all services down that depend on it.
  */
 
+import { entryIn } from "../../../kernel/entry-in.ts";
 import type { Model } from "../../../model/model.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
@@ -31,9 +32,7 @@ const known = new WeakMap<Model, readonly FailureSequence[]>();
 
 /** Returns the sequences of all services. They are computed once per model and cached. */
 export function failureSequencesOf(model: Model): readonly FailureSequence[] {
-  const sequences = known.get(model) ?? findAll(model);
-  known.set(model, sequences);
-  return sequences;
+  return entryIn(known, model, () => findAll(model));
 }
 
 function findAll(model: Model): FailureSequence[] {

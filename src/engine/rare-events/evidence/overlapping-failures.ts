@@ -3,6 +3,7 @@
  * together. To be cautious, it assumes that a member stays down until the repair, unless a
  * rebuild is guaranteed to replace it.
  */
+import { entryIn } from "../../../kernel/entry-in.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import type { ReplicatedDataSets } from "../../../model/structure/data-sets.ts";
@@ -194,9 +195,7 @@ export class OverlapFinder {
       victims: new Map([...outer.victims].filter(([, victims]) => victims.includes(member))),
     };
     return [alone, ...outer.inner[member].flatMap((inner) => this.groups.get(inner) ?? [])].map((group) => {
-      const loss = this.losses.get(group.requirement) ?? this.lossThrough(group);
-      this.losses.set(group.requirement, loss);
-      return loss;
+      return entryIn(this.losses, group.requirement, () => this.lossThrough(group));
     });
   }
 

@@ -3,6 +3,7 @@
  * if it needs a rare placement, or if the event cannot be forced.
  */
 
+import { entryIn } from "../../../kernel/entry-in.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
@@ -218,15 +219,13 @@ export class SingleEventFinder {
 
   /** Returns all ways to lose a redundant supply of power, such as a generator that does not start. */
   private lossesOfSupply(supply: PlacedGroup): GroupSequence[] {
-    const known = this.supplyLosses.get(supply);
-    if (known !== undefined) return known;
-    const cascades = this.randomVictims
-      .chancesOfLosing(supply)
-      .filter((loss) => loss.lasts > 0 && this.drills.interrupts(supply, loss))
-      .flatMap((loss) => this.sequenceOf(supply, loss));
-    const losses = [...this.overlaps.sequencesOf(supply), ...cascades];
-    this.supplyLosses.set(supply, losses);
-    return losses;
+    return entryIn(this.supplyLosses, supply, () => {
+      const cascades = this.randomVictims
+        .chancesOfLosing(supply)
+        .filter((loss) => loss.lasts > 0 && this.drills.interrupts(supply, loss))
+        .flatMap((loss) => this.sequenceOf(supply, loss));
+      return [...this.overlaps.sequencesOf(supply), ...cascades];
+    });
   }
 
   /**

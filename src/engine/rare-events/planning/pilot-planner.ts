@@ -6,7 +6,7 @@
  */
 
 import type { Model } from "../../../model/model.ts";
-import { sumBy } from "../../../statistics/sum.ts";
+import { sum, sumBy } from "../../../statistics/sum.ts";
 import {
   type BranchPlan,
   initialBranchPlan,
@@ -390,7 +390,7 @@ export class PilotPlanner {
    */
   private firstEvents(): number {
     const { branches, events, nominalEvents } = this.statistics;
-    const count = branches.reduce((sum, inCell) => sum + inCell, 0);
+    const count = sum(branches);
     const each = (events - nominalEvents) / Math.max(1, count) + STATE_COPY_COST_IN_EVENTS;
     return (
       each *

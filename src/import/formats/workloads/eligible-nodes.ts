@@ -20,13 +20,11 @@ const LABELS = new WeakMap<KubernetesNode, KubernetesNode["labels"]>();
 
 /** Returns the labels of `node`, including those that every kubelet sets. Linux is assumed. */
 export function labelsOfNode(node: KubernetesNode): KubernetesNode["labels"] {
-  const labels = LABELS.get(node) ?? {
+  return LABELS.getOrInsertComputed(node, () => ({
     [HOSTNAME_LABEL]: node.name,
     "kubernetes.io/os": "linux",
     ...node.labels,
-  };
-  LABELS.set(node, labels);
-  return labels;
+  }));
 }
 
 /**

@@ -3,7 +3,9 @@
  * needs quota for a second pod (watch/migration/migration.go). Budgets apply only to VMs that a drain
  * restarts instead of migrating (pod-eviction-admitter.go).
  */
+
 import { valueAt } from "../../../scenario/paths.ts";
+import { sumBy } from "../../../statistics/sum.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import type { InventoryCluster, Vm } from "../../inventory.ts";
 import { addVmRestriction, findVmRestriction } from "../../restrictions.ts";
@@ -75,10 +77,8 @@ function checkQuota(
   if (!counts(launcher as PodManifest)) return;
   const usedOf = (resource: string): number =>
     status?.used[resource] ??
-    pods.reduce(
-      (sum, each) =>
-        sum + (each.spec && isLivePod(each) && counts(each) ? podQuotaUsage(each.spec, resource) : 0),
-      0,
+    sumBy(pods, (each) =>
+      each.spec && isLivePod(each) && counts(each) ? podQuotaUsage(each.spec, resource) : 0,
     );
   const exceeded = Object.keys(spec.hard).find((resource) => {
     const added = podQuotaUsage(pod, resource);

@@ -113,9 +113,7 @@ export function manifestsIn(listings: readonly ObjectListing[], notes: WorkloadN
   const raw = new Map<string, Map<string, RawMap>>();
   const rawOf = (kind: string): Map<string, RawMap> => {
     const items = raw.has(kind) ? [] : ofKind.flatMap((each) => each.get(kind) ?? []);
-    const byKey = raw.get(kind) ?? new Map(items.map((item) => [rawKeyOf(item), item]));
-    raw.set(kind, byKey);
-    return byKey;
+    return raw.getOrInsertComputed(kind, () => new Map(items.map((item) => [rawKeyOf(item), item])));
   };
   return {
     read,

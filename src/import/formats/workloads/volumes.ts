@@ -301,9 +301,7 @@ export class WorkloadStorageResolver {
 
   #poolsOf(parameters: CephParameters): CephPool[] {
     const key = JSON.stringify(parameters);
-    const pools = this.#pools.get(key) ?? rookPoolsOf(this.#manifests, parameters, this.#notes);
-    this.#pools.set(key, pools);
-    return pools;
+    return this.#pools.getOrInsertComputed(key, () => rookPoolsOf(this.#manifests, parameters, this.#notes));
   }
 
   #reachOf({ metadata, spec }: VolumeManifest): Pick<ClaimFacts, "scope" | "nodes" | "unreachable"> {

@@ -58,29 +58,27 @@ export class WorkloadIndex {
     namespaces?: PodSelector,
   ): readonly number[] {
     const question = JSON.stringify([requirements, scopes, namespaces]);
-    const known = this.#answers.get(question);
-    if (known !== undefined) return known;
-    const lookups = requirements.flatMap(({ key, operator, values }) =>
-      operator === "In" ? [values.map((value) => `${key}=${value}`)] : [],
-    );
-    const [shortest] = [[""], ...lookups]
-      .map((labels) =>
-        scopes.flatMap((scope) => labels.map((label) => this.#entries.get(`${scope} ${label}`) ?? [])),
-      )
-      .sort((a, b) => sumBy(a, ({ length }) => length) - sumBy(b, ({ length }) => length));
-    const ofNamespace = namespaces === undefined ? [] : labelRequirementsOf(namespaces);
-    const answer = [...new Set(shortest.flat())]
-      .sort((a, b) => a - b)
-      .filter((id) => {
-        const name = namespaceOf(this.workloads[id].metadata);
-        const labels = { "kubernetes.io/metadata.name": name, ...this.#namespaces.get(name) };
-        return (
-          meetsLabelRequirements(requirements, podLabelsOf(this.workloads[id])) &&
-          meetsLabelRequirements(ofNamespace, labels)
-        );
-      });
-    this.#answers.set(question, answer);
-    return answer;
+    return this.#answers.getOrInsertComputed(question, () => {
+      const lookups = requirements.flatMap(({ key, operator, values }) =>
+        operator === "In" ? [values.map((value) => `${key}=${value}`)] : [],
+      );
+      const [shortest] = [[""], ...lookups]
+        .map((labels) =>
+          scopes.flatMap((scope) => labels.map((label) => this.#entries.get(`${scope} ${label}`) ?? [])),
+        )
+        .sort((a, b) => sumBy(a, ({ length }) => length) - sumBy(b, ({ length }) => length));
+      const ofNamespace = namespaces === undefined ? [] : labelRequirementsOf(namespaces);
+      return [...new Set(shortest.flat())]
+        .sort((a, b) => a - b)
+        .filter((id) => {
+          const name = namespaceOf(this.workloads[id].metadata);
+          const labels = { "kubernetes.io/metadata.name": name, ...this.#namespaces.get(name) };
+          return (
+            meetsLabelRequirements(requirements, podLabelsOf(this.workloads[id])) &&
+            meetsLabelRequirements(ofNamespace, labels)
+          );
+        });
+    });
   }
 
   /**

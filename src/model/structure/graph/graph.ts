@@ -2,6 +2,7 @@
  * The one description of what needs what. With recovery turned off, a node stays down if it has failed, or if
  * a dependency that it needs for serving is unmet. Where the graph simplifies, it errs toward "down".
  */
+import { entryIn } from "../../../kernel/entry-in.ts";
 import type { Model } from "../../model.ts";
 import { type ReplicatedDataSets, replicatedDataSetsOf } from "../data-sets.ts";
 import { SiteConnections } from "./connections.ts";
@@ -24,9 +25,7 @@ const known = new WeakMap<Model, DependencyGraph>();
 
 /** Returns the graph of `model`, which is computed once per model and cached. */
 export function dependencyGraphOf(model: Model): DependencyGraph {
-  const graph = known.get(model) ?? buildGraph(model);
-  known.set(model, graph);
-  return graph;
+  return entryIn(known, model, () => buildGraph(model));
 }
 
 function buildGraph(model: Model): DependencyGraph {

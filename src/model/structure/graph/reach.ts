@@ -1,4 +1,5 @@
 /** Finds the services that the loss of some components can harm, under any placement and in any overlap. */
+import { entryIn } from "../../../kernel/entry-in.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { PlannedChange } from "../../changes.ts";
 import type { Model } from "../../model.ts";
@@ -11,8 +12,7 @@ const known = new WeakMap<Model, readonly (readonly number[])[]>();
 
 /** Returns the components `parts`, and all nodes of the graph that depend on any of them. */
 export function nodesReachedFrom(model: Model, parts: readonly number[]): Set<number> {
-  const dependents = known.get(model) ?? dependentsByNode(dependencyGraphOf(model));
-  known.set(model, dependents);
+  const dependents = entryIn(known, model, () => dependentsByNode(dependencyGraphOf(model)));
   const reached = new Set(parts);
   for (const node of reached) for (const dependent of dependents[node]) reached.add(dependent);
   return reached;

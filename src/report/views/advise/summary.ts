@@ -1,6 +1,7 @@
 /** The parts of the advice that the terminal summary and the HTML report share. */
 
 import type { Advice, AdvisedChange, SloMeetingChangeSet } from "../../../analysis/advise/advice.ts";
+import { sumBy } from "../../../statistics/sum.ts";
 import { formatCountWithNoun } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
@@ -171,8 +172,7 @@ export function fewerHostsSentence(advice: Advice): string | undefined {
     cost_per_year: cost,
     saving_s_per_year: { lower },
   } = fewer;
-  const hostCount = (key: "hosts" | "needed"): number =>
-    clusters.reduce((total, cluster) => total + cluster[key], 0);
+  const hostCount = (key: "hosts" | "needed"): number => sumBy(clusters, (cluster) => cluster[key]);
   const names = formatAbridgedNameList(
     clusters.map(({ cluster }) => cluster),
     2,

@@ -157,8 +157,7 @@ export class LocationTree {
     const numbers = new Map<number, number>();
     const localNumber = (domain: number): number | undefined => {
       if (!this.#ofDomains[domain].path.includes(place)) return undefined;
-      if (!numbers.has(domain)) numbers.set(domain, numbers.size);
-      return numbers.get(domain);
+      return numbers.getOrInsertComputed(domain, () => numbers.size);
     };
     return JSON.stringify(
       items.map(({ family, path, needs }) => [

@@ -1,8 +1,10 @@
 /** Declares the failure domains of a scenario, with their locations, dependencies and failure processes. */
+
 import { mean } from "../../../kernel/distributions.ts";
 import { type DomainRequirement, isAssumedArray } from "../../../model/domains.ts";
 import type { FailureEffect } from "../../../model/effects.ts";
 import { linkedSites } from "../../../model/sites.ts";
+import { sum } from "../../../statistics/sum.ts";
 import type { DomainSpec } from "../../schema/domains.ts";
 import { failureEffectKeyword } from "../../schema/effects.ts";
 import { DOMAIN_KINDS } from "../../schema/kinds.ts";
@@ -103,10 +105,7 @@ function declare(compilation: Compilation, name: string, spec: DomainSpec): Decl
   const pairs = spec.between && linkedLocationPairs(compilation, spec.between, ["domains", name, "between"]);
   const total = declaredItemCount(scenario, spec) * (pairs?.length ?? 1);
   if (pairs !== undefined) compilation.limits.take("domains", total - (count ?? 1), ["domains", name]);
-  const isSingle =
-    count === undefined &&
-    per === undefined &&
-    (pairs?.length ?? numbers.reduce((sum, n) => sum + n, 0)) <= 1;
+  const isSingle = count === undefined && per === undefined && (pairs?.length ?? sum(numbers)) <= 1;
   const members = expandHostOrDomainGroup(total, spec.in, (number) =>
     isSingle ? name : `${name}-${number}`,
   );

@@ -1,4 +1,5 @@
 /** Resolves the topology keys of a Kubernetes cluster to node labels, failure domains or hypervisors. */
+import { entryIn } from "../../../kernel/entry-in.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { PER_NODE_TOPOLOGY_NAME, type TopologyLabel } from "../../../model/kubernetes.ts";
 import type { LocationSpec } from "../../schema/places.ts";
@@ -62,8 +63,7 @@ export class TopologyCollector {
 
   #addLabel(cluster: string, members: readonly number[], label: string, values: LocationSpec): void {
     const { hosts } = this.#compilation;
-    const valueAt = this.#labels.get(label) ?? new Map<number, string>();
-    this.#labels.set(label, valueAt);
+    const valueAt = entryIn(this.#labels, label, () => new Map<number, string>());
     for (const { name } of values.distributed) for (const node of members) valueAt.set(node, name);
     const byName = new Map(members.map((node) => [hosts[node].name.slice(cluster.length + 1), node]));
     let next = 0;
@@ -131,9 +131,7 @@ export class TopologyCollector {
    * supplies no value.
    */
   #ends(key: string): readonly (string | number | undefined)[] {
-    const known = this.#endsByKey.get(key) ?? [...this.#sources(key).values()];
-    this.#endsByKey.set(key, known);
-    return known;
+    return entryIn(this.#endsByKey, key, () => [...this.#sources(key).values()]);
   }
 
   #indexOf(key: string): number {

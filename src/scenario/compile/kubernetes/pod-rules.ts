@@ -1,4 +1,5 @@
 /** Compiles anti-affinity, topology spread and disruption budgets, each of which can span workloads. */
+import { entryIn } from "../../../kernel/entry-in.ts";
 import { NONE } from "../../../kernel/none.ts";
 import {
   type CountOrShare,
@@ -165,27 +166,25 @@ export class PodRuleCompiler {
 
   #selected(names: readonly NameAtPath[]): SelectedPods {
     const key = JSON.stringify(names.map(({ name }) => name).sort());
-    const known = this.#selections.get(key);
-    if (known !== undefined) return known;
-    const { instances, groups, clusters, limits } = this.#compilation;
-    const members = new Set(
-      names.flatMap((name) => this.#named(name, "instance")).map((pod) => instances[pod].group),
-    );
-    const among = [...members]
-      .filter((group) => groups[group].cluster === this.#cluster)
-      .sort((a, b) => a - b);
-    if (among.length < members.size)
-      this.#compilation.report(
-        names[0].path,
-        "a rule cannot span clusters; name only workloads of this cluster",
+    return entryIn(this.#selections, key, () => {
+      const { instances, groups, clusters, limits } = this.#compilation;
+      const members = new Set(
+        names.flatMap((name) => this.#named(name, "instance")).map((pod) => instances[pod].group),
       );
-    limits.take("ties", among.length + clusters[this.#cluster].hosts.length / 10, names[0].path);
-    const pods = among.flatMap((group) =>
-      this.#compilation.names.indicesOf(groups[group].name, ["instance"]),
-    );
-    const selected = { among, members, replicas: pods.length };
-    this.#selections.set(key, selected);
-    return selected;
+      const among = [...members]
+        .filter((group) => groups[group].cluster === this.#cluster)
+        .sort((a, b) => a - b);
+      if (among.length < members.size)
+        this.#compilation.report(
+          names[0].path,
+          "a rule cannot span clusters; name only workloads of this cluster",
+        );
+      limits.take("ties", among.length + clusters[this.#cluster].hosts.length / 10, names[0].path);
+      const pods = among.flatMap((group) =>
+        this.#compilation.names.indicesOf(groups[group].name, ["instance"]),
+      );
+      return { among, members, replicas: pods.length };
+    });
   }
 
   #named({ name, path }: NameAtPath, kind: "host" | "instance"): readonly number[] {

@@ -112,15 +112,13 @@ class ServiceSites {
 
   /** Returns the sites of a service's own machines, or else those of the services that it needs. */
   sitesOf(service: number): Sites {
-    const known = this.#ofServices.get(service);
-    if (known !== undefined) return known;
-    // A circular dependency is reported elsewhere.
-    this.#ofServices.set(service, new Set());
-    const own = this.ownSitesOf(service);
-    const needed = this.#partsOf(service).filter(({ kind }) => kind === "service");
-    const sites = own.size > 0 ? own : new Set(needed.flatMap(({ index }) => [...this.sitesOf(index)]));
-    this.#ofServices.set(service, sites);
-    return sites;
+    return entryIn(this.#ofServices, service, () => {
+      // A circular dependency is reported elsewhere.
+      this.#ofServices.set(service, new Set());
+      const own = this.ownSitesOf(service);
+      const needed = this.#partsOf(service).filter(({ kind }) => kind === "service");
+      return own.size > 0 ? own : new Set(needed.flatMap(({ index }) => [...this.sitesOf(index)]));
+    });
   }
 
   ownSitesOf(service: number): Sites {

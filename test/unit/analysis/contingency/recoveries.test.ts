@@ -9,7 +9,7 @@ import { contingencyModel } from "../../../../src/model/injection/contingency.ts
 import { disastersOf } from "../../../../src/model/injection/disasters.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
-import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/standard.ts";
 import { disasterRecoverySection } from "../../../../src/report/views/recoveries.ts";
 import { DAY, HOUR } from "../../../../src/text/units.ts";
 import { type DisasterRecoverySetup, DisasterRecoverySimulator } from "../../../../workers/recovery-task.ts";

@@ -11,7 +11,7 @@ import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { smallSampleWarnings } from "../../../../src/metrics/estimates/warnings.ts";
 import type { Blocks } from "../../../../src/report/document/document.ts";
 import { renderBlocksForTerminal } from "../../../../src/report/document/terminal.ts";
-import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/standard.ts";
 import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { identicalServicesSentences } from "../../../../src/report/views/run/sentences.ts";
 import { ONE_SCREEN_SUMMARY_LIMITS, runSummary } from "../../../../src/report/views/run/summary.ts";

@@ -15,7 +15,7 @@ import {
 import { renderHtml } from "../../../../src/report/document/html.tsx";
 import { renderMarkdown } from "../../../../src/report/document/markdown.ts";
 import { renderBlocksForTerminal, renderTerminal } from "../../../../src/report/document/terminal.ts";
-import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/standard.ts";
 import { ciTest } from "../../../support/cases.ts";
 
 const styleFor = (width: number) => ({ colors: NO_COLORS, width });

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { renderBlocksForTerminal } from "../../../../src/report/document/terminal.ts";
-import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/standard.ts";
 import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 

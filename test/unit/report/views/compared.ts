@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { recommendDesign } from "../../../../src/analysis/compare/choice.ts";
 import { compareDesigns } from "../../../../src/analysis/compare/comparison.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
-import { NO_COLORS } from "../../../../src/report/terminal/appearance.ts";
+import { NO_COLORS } from "../../../../src/report/terminal/standard.ts";
 import { conclusionsOfRuns } from "../../../../src/report/views/compare/conclusion.ts";
 import { comparisonAnswer } from "../../../../src/report/views/compare/headline.ts";
 import { severalRunsOutput } from "../../../../src/report/views/compare/output.ts";

@@ -136,9 +136,7 @@ export class CallBackendResolver {
    */
   of(ids: readonly number[], object: NamedObject): InventoryService | undefined {
     if (ids.every((id) => this.#ofWorkload[id] === this.#ofWorkload[ids[0]])) return this.#ofWorkload[ids[0]];
-    const service = this.#ofSet.get(String(ids)) ?? this.#addReplicas(object, ids);
-    this.#ofSet.set(String(ids), service);
-    return service;
+    return this.#ofSet.getOrInsertComputed(String(ids), () => this.#addReplicas(object, ids));
   }
 
   /**
@@ -198,15 +196,13 @@ export class CallBackendResolver {
     const key = `${whole.members}/${replica}`;
     const { metadata, spec } = this.#index.workloads[whole.members[0]];
     const name = podServiceName(metadata.name, replica + (spec.ordinals?.start ?? 0));
-    const service =
-      this.#ofSet.get(key) ??
+    return this.#ofSet.getOrInsertComputed(key, () =>
       this.add({ metadata: { ...metadata, name } }, whole.members, {
         namesLast: true,
         define: ({ podsOf }) => ({ needs: `${podsOf(whole.members)}-${replica + 1}` }),
         calls: new Map([[whole, { source: "its workload", need: "required" }]]),
-      });
-    this.#ofSet.set(key, service);
-    return service;
+      }),
+    );
   }
 
   #addReplicas(object: NamedObject, ids: readonly number[]): InventoryService {

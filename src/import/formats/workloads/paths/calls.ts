@@ -126,8 +126,7 @@ export class CallFinder {
       for (const [file, text] of dataOf(configMap)) {
         if (configMap?.items.length && !configMap.items.some(({ key }) => key === file)) continue;
         const key = `${namespace}/${configMap?.name}/${file}`;
-        const services = this.#inFiles.get(key) ?? servicesIn(file, text);
-        this.#inFiles.set(key, services);
+        const services = this.#inFiles.getOrInsertComputed(key, () => servicesIn(file, text));
         add(file, services, { isWholesale: true });
       }
     for (const { callOf } of OPERATOR_READERS)
