@@ -1,4 +1,5 @@
 /** The schema types of maps, with fixed keys or with named entries, and their errors for unknown keys. */
+import { mostSimilarName } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError, missingSpaceAfterColonMessage } from "./config-node.ts";
 import { suggestKey, suggestMapForSingleValue, withCorrectKeys } from "./key-suggestions.ts";
@@ -30,13 +31,15 @@ export function map<S extends Settings>(
     read: (node) => {
       rejectSingleValue(node, type);
       checkMap(node, words);
-      reportUnknown(node, settings);
+      const unknown = reportUnknown(node, settings);
       const entries = Object.entries(settings).map(([key, setting]) => {
         const { type, meaning, otherwise, isOptional } = setting;
         const child = node.at(spellingOf(node, key, setting.formerly), meaning, otherwise);
         if (child.isAbsent && isOptional) return [key, undefined];
         if (!child.isAbsent) return [key, child.read(type)];
-        node.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
+        // A misspelled key has its own error.
+        if (!unknown.some((written) => mostSimilarName(written, Object.keys(settings)) === key))
+          node.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
         return [key, undefined];
       });
       return Object.fromEntries(entries) as SettingValues<S>;
@@ -173,14 +176,18 @@ function checkMap({ written }: ConfigNode, words: string): void {
   throw new InvalidValueError(`${describeValue(written)} is not ${words}`);
 }
 
-function reportUnknown(node: ConfigNode, settings: Settings): void {
-  for (const key of Object.keys((node.written as object | undefined) ?? {})) {
-    if (Object.hasOwn(settings, key) || Object.values(settings).some(({ formerly }) => formerly === key))
-      continue;
+/** Reports the keys that `settings` lacks, and returns them. */
+function reportUnknown(node: ConfigNode, settings: Settings): string[] {
+  const unknown = Object.keys((node.written as object | undefined) ?? {}).filter(
+    (key) =>
+      !Object.hasOwn(settings, key) && Object.values(settings).every(({ formerly }) => formerly !== key),
+  );
+  for (const key of unknown) {
     const advice = () => (node.wantsSuggestion ? `; ${suggestKey(node, key, settings)}` : "");
     const blank = Object.hasOwn(settings, key.split(":")[0])
       ? missingSpaceAfterColonMessage([key])
       : undefined;
     node.report(blank ?? `unknown key${advice()}`, [key], true);
   }
+  return unknown;
 }

@@ -84,6 +84,8 @@ test("a second mistake beside a misspelled platform has its own error", () => {
 
 test.each([
   ["memory: 64GB", "memory: 6GB", 'hosts.host.memory: "reserved" leaves no memory'],
+  ["    hosts:", "    host:", 'did you mean "hosts"'],
+  ["\nclusters:", "\ncluster:", 'did you mean "clusters"'],
   ["cpu: 16", "cpu: 1", 'hosts.host.cpu: "reserved" leaves no cpu'],
   [
     "dev-worker: {cpu: 4, memory: 8GB",
