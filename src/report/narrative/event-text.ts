@@ -365,10 +365,17 @@ function pluralSentence(phrased: readonly PhrasedEvent[], lost: number): string 
     return `the drain of ${formatAbridgedNameList([...new Set(namesOf(events))], NAMES_MAX)} is retried ${formatCount(length)} times${within}`;
   if (kind === "piece rebuilt")
     return `${formatCount(length)} ${phrase.noun} ${phrase.plural}${within} (${formatAbridgedNameList(namesOf(events), NAMES_MAX)})`;
-  const isSubset = kind === "instance running" && length < lost;
-  const count = `${formatCount(length)}${isSubset ? ` of ${formatCount(lost)}` : ""} ${phrase.noun}`;
-  const what = `${phrase.plural}${within}${note === "" ? "" : `: ${note}`}`;
-  const names = namesOfMany(phrased[0], events);
+  // An instance can repeat an event, as when its restart is retried.
+  const distinct =
+    phrase.noun === "instances" ? groupByKey(events, ({ part }) => part).map(([, [first]]) => first) : events;
+  const times =
+    distinct.length < length ? ` ${formatCount(length)} times${distinct.length > 1 ? " in all" : ""}` : "";
+  const detail = `${times}${within}${note === "" ? "" : `: ${note}`}`;
+  if (distinct.length === 1) return `${distinct[0].part} ${phrase.singular}${detail}`;
+  const isSubset = kind === "instance running" && distinct.length < lost;
+  const count = `${formatCount(distinct.length)}${isSubset ? ` of ${formatCount(lost)}` : ""} ${phrase.noun}`;
+  const what = `${phrase.plural}${detail}`;
+  const names = namesOfMany(phrased[0], distinct);
   return `${count} ${what}${names === "" ? "" : ` (${names})`}`;
 }
 

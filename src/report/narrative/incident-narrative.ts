@@ -34,6 +34,7 @@ export interface IncidentSegment {
   readonly outages: DownSpan[];
   /** The failures of components, and the drains of hosts. */
   readonly faults: DownSpan[];
+  readonly degradations: DownSpan[];
 }
 
 export const DRAIN_CAUSE = "maintenance";
@@ -60,6 +61,8 @@ export class IncidentNarrator {
   readonly #open = new Map<string, DownSpan>();
   /** The services whose current outage began when an instance starved. */
   readonly #starved = new Set<string>();
+  /** For each degraded service, the segment during whose recovery that began. */
+  readonly #degradedIn = new Map<string, IncidentSegment>();
   #starvedAt = Number.NaN;
 
   constructor(events: readonly ReplayedEvent[]) {
@@ -83,9 +86,19 @@ export class IncidentNarrator {
       else if (event === "maintenance began")
         this.#start(`drain ${part}`, { ...span, cause: DRAIN_CAUSE }, segment.faults);
       else if (DRAIN_ENDS.includes(event)) this.#end(`drain ${part}`, time);
-      if (event.startsWith("service ")) this.#end(`degraded ${part}`, time);
-      if (event.startsWith("service short of")) this.#start(`degraded ${part}`, span, this.degradations);
+      if (event.startsWith("service ")) this.#followDegradation(event, span, segment);
     }
+  }
+
+  /** A degradation that began during a recovery belongs to it, even if later rebalancing ends it. */
+  #followDegradation(event: string, span: DownSpan, segment: IncidentSegment): void {
+    const { part, from: time } = span;
+    const owner = this.#degradedIn.get(part);
+    if (owner !== undefined && event === "service no longer degraded") owner.settled = time;
+    this.#end(`degraded ${part}`, time);
+    if (!event.startsWith("service short of")) return void this.#degradedIn.delete(part);
+    this.#start(`degraded ${part}`, span, this.degradations, segment.degradations);
+    if (time === segment.settled) this.#degradedIn.set(part, segment);
   }
 
   #start(key: string, span: DownSpan, ...lists: DownSpan[][]): void {
@@ -114,7 +127,16 @@ export class IncidentNarrator {
   #begin({ time, incident, cause = "Events outside any incident" }: ReplayedEvent): IncidentSegment {
     let segment = this.segments.at(-1);
     if (segment === undefined || segment.cause !== cause || time > segment.start + MERGE_WINDOW) {
-      segment = { cause, parts: [], start: time, settled: time, events: [], outages: [], faults: [] };
+      segment = {
+        cause,
+        parts: [],
+        start: time,
+        settled: time,
+        events: [],
+        outages: [],
+        faults: [],
+        degradations: [],
+      };
       this.segments.push(segment);
     }
     this.#segmentByIncident.set(incident, segment);
@@ -137,7 +159,12 @@ export function incidentHeading({ cause, parts }: IncidentSegment): string {
  * Sums the downtime of each service up to `until` seconds, as in "api down for 2 min, db down for 40 s". The
  * longest comes first, and services beyond the `most` that are named have an upper bound.
  */
-export function downtimeByServiceText(outages: readonly DownSpan[], until: number, most = NAMES_MAX): string {
+export function downtimeByServiceText(
+  outages: readonly DownSpan[],
+  until: number,
+  most = NAMES_MAX,
+  state = "down",
+): string {
   const services = groupByKey(
     outages.filter(({ from }) => from <= until),
     ({ part }) => part,
@@ -147,7 +174,9 @@ export function downtimeByServiceText(outages: readonly DownSpan[], until: numbe
       down: spans.reduce((sum, { from, to }) => sum + Math.min(to, until) - from, 0),
     }))
     .sort((a, b) => b.down - a.down);
-  const phrases = services.slice(0, most).map(({ name, down }) => `${name} down for ${formatDuration(down)}`);
+  const phrases = services
+    .slice(0, most)
+    .map(({ name, down }) => `${name} ${state} for ${formatDuration(down)}`);
   const rest = services.slice(most);
   const others =
     rest.length > 0

@@ -76,6 +76,8 @@ describe.each(BROWSERS)("in %s", (name) => {
   test("one mistake has one error, which goes when the text is corrected", async () => {
     const { page, press, sees, setField, type } = await open("small.yaml");
     await press("Edit scenario");
+    await setField("number of hosts", "");
+    await sees(".knob [role=alert]", "Not applied: enter a number");
     await setField("number of hosts", "2");
     await sees(".knob [role=alert]", /^Not applied: .*anti-affinity/);
     await type(SMALL.replace("vsphere", "vspere"));

@@ -134,7 +134,11 @@ function Field({ setting: { label, path, value, choices } }: { readonly setting:
     onChange: async (event: Event) => {
       const text = textOf(event);
       typed.current = text;
-      const [problem] = await session.setField(path, scenarioValueOf(text.trim()));
+      // Without a count, a group would shrink to one member or lose its field.
+      const isMissing = text.trim() === "" && value !== "" && path.endsWith(".count");
+      const [problem] = isMissing
+        ? [{ path, line: 0, message: "enter a number" }]
+        : await session.setField(path, scenarioValueOf(text.trim()));
       if (typed.current === text) typed.current = undefined;
       const place = problem?.path === path ? "" : `${problem?.path || `line ${problem?.line}`}: `;
       latest.value = { text, draft: session.draft.value, error: problem && place + problem.message };

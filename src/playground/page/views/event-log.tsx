@@ -133,16 +133,20 @@ function NextFailureButton({ site }: SiteProps) {
 }
 
 function IncidentLog({ site, segment }: SiteProps & { readonly segment: IncidentSegment }) {
-  const { start, settled, events } = segment;
+  const { start, events } = segment;
   const showsAll = useSignal(false);
   const count = useComputed(() =>
     countWithKeyAtMost(events, Math.min(clock.time.value, site.recorded.value.until), ({ time }) => time),
   ).value;
   const lines = useMemo(() => mergedEventLines(events.slice(0, count), start), [count]);
   const shown = showsAll.value ? lines : lines.slice(-LINES_MAX);
-  const latest = events[count - 1]?.time ?? -Infinity;
+  const isSettled = useComputed(
+    () => Math.min(clock.time.value, site.recorded.value.until) >= segment.settled,
+  ).value;
+  const latest = Math.max(events[count - 1]?.time ?? -Infinity, segment.settled);
   const outages = segment.outages.filter(({ from }) => from <= latest);
-  const isOver = latest >= settled && outages.every(({ to }) => to <= latest);
+  const degradations = segment.degradations.filter(({ from }) => from <= latest);
+  const isOver = isSettled && outages.every(({ to }) => to <= latest);
   const article = useRef<HTMLElement>(null);
   // Keep the newest line visible. Avoid scrollIntoView, which would scroll the diagram off a phone's screen.
   useEffect(() => {
@@ -187,8 +191,10 @@ function IncidentLog({ site, segment }: SiteProps & { readonly segment: Incident
         )}
       </ol>
       {isOver && (
-        <p class={outages.length > 0 ? "outcome bad" : "outcome good"}>
+        <p class={outages.length + degradations.length > 0 ? "outcome bad" : "outcome good"}>
           {downtimeByServiceText(outages, Infinity, OUTCOME_SERVICES_MAX)}
+          {degradations.length > 0 &&
+            `; ${downtimeByServiceText(degradations, latest, OUTCOME_SERVICES_MAX, "degraded")}`}
         </p>
       )}
     </article>

@@ -91,6 +91,7 @@ function Pane({ site }: { readonly site: DisplayedSimulation }) {
       <Headline site={site} />
       <p class="unseen" role="status">
         {comparisonLabelOf(site)}: {down === "" ? "all services are up" : `services down: ${down}`}
+        {live.degraded.length > 0 && `; degraded: ${live.degraded.join(", ")}`}
       </p>
       <LiveTopology site={site} pointed={pointed.value} />
       <EventLog site={site} />
