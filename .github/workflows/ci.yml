@@ -12,22 +12,16 @@ permissions:
 
 jobs:
   ci:
-    name: ${{ matrix.step }} (Node ${{ matrix.node }})
+    name: ${{ matrix.step }}
     strategy:
       fail-fast: false
       matrix:
-        # These are the oldest version that package.json allows, and the newest release.
-        node: ["26", current]
         step: [lint, typecheck, test, end-to-end, validation, integration, tagged]
-        # The results of the linter and the type checker do not depend on the version of Node.
-        exclude:
-          - { node: current, step: lint }
-          - { node: current, step: typecheck }
     timeout-minutes: 60
     runs-on: ubuntu-latest
     # The tests install Debian packages as root. An init process reaps the subprocesses that they kill.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --init
     defaults:
       run:

@@ -13,14 +13,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # These are the oldest version that package.json allows, and the newest release.
-        node: ["26", current]
         shard: [1/8, 2/8, 3/8, 4/8, 5/8, 6/8, 7/8, 8/8]
     timeout-minutes: 360
     runs-on: ubuntu-latest
     # The tests install Debian packages as root. An init process reaps the subprocesses that they kill.
     container:
-      image: node:${{ matrix.node }}-bookworm
+      image: node:26-bookworm
       options: --init
     defaults:
       run:

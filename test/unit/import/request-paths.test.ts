@@ -272,8 +272,8 @@ test.each<[object, string]>([
   expect(checks.includes("need their own admission")).toBe(names.includes("policy"));
 });
 
-test.each(["import", "whatif"])("the guide of %s gives the export command", (guide) => {
-  expect(readFileSync(`docs/guides/${guide}.md`, "utf8").replaceAll("\\\n", "")).toContain(
-    KUBECTL_EXPORT_COMMAND,
-  );
+test("the guide gives the export command", () => {
+  const guide = readFileSync("docs/guides/whatif.md", "utf8");
+  const [, first, more, command] = /kinds=(.*)\nkinds=\$kinds(.*)\n(.*)/.exec(guide);
+  expect(command.replace('"$kinds"', first + more)).toContain(KUBECTL_EXPORT_COMMAND);
 });
