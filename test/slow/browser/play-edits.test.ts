@@ -35,7 +35,9 @@ describe.each(BROWSERS)("in %s", (name) => {
     return {
       ...user,
       async setField(label, text) {
-        await page.getByLabel(label, { exact: true }).fill(text);
+        await page.getByLabel(label, { exact: true }).selectText();
+        await page.keyboard.press("Backspace");
+        await page.keyboard.type(text);
         await page.keyboard.press("Tab");
       },
       yaml: async () => `${(await page.locator(".cm-line").allTextContents()).join("\n").trimEnd()}\n`,
@@ -74,7 +76,7 @@ describe.each(BROWSERS)("in %s", (name) => {
   });
 
   test("one mistake has one error, which goes when the text is corrected", async () => {
-    const { page, press, sees, setField, type } = await open("small.yaml");
+    const { page, press, sees, setField, type, yaml } = await open("small.yaml");
     await press("Edit scenario");
     await setField("number of hosts", "");
     await sees(".knob [role=alert]", "Not applied: enter a number");
@@ -82,7 +84,8 @@ describe.each(BROWSERS)("in %s", (name) => {
     await sees(".knob [role=alert]", /^Not applied: .*anti-affinity/);
     await type(SMALL.replace("vsphere", "vspere"));
     await press("Apply YAML");
-    await sees(".problems li", /^Line 4, column 15: [^\n]*did you mean "vsphere"\?$/);
+    const line = 1 + (await yaml()).split("\n").indexOf("    platform: vspere");
+    await sees(".problems li", new RegExp(`^Line ${line}, column 15: .*did you mean "vsphere"\\?$`));
     await type(SMALL);
     await sees(".problems", /^$/);
     expect(await page.locator(".cm-lintRange-error").count()).toBe(0);

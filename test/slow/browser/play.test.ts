@@ -15,6 +15,8 @@ import { AXE_SOURCE, axeViolations, HANDLERS, WIDTHS } from "./in-page.ts";
 import { DESK, PHONE, player, scenarioFile, useBrowser } from "./player.ts";
 
 const inFolder = useTemporaryFolder();
+/** Returns a domain whose failure takes a service of `site` down. In the nested site, few racks do. */
+const harmfulDomainOf = (site) => (site === "nested-three-deep" ? "array" : "rack-1");
 const REFERENCE = scenarioFile("opencenter-vsphere");
 
 /**
@@ -38,7 +40,7 @@ describe.each(BROWSERS)("in %s", (name) => {
 
   for (const site of ["opencenter-vsphere", "two-hundred-servers-openstack", "nested-three-deep"])
     test(
-      `an injected rack failure in ${site} has the same outages as its exported script on the command line`,
+      `an injected failure in ${site} has the same outages as its exported script on the command line`,
       site === "opencenter-vsphere" ? inCi : {},
       async () => {
         const { page, press, choose, sees, textOf, select, playsToEnd } = await open(scenarioFile(site));
@@ -47,7 +49,7 @@ describe.each(BROWSERS)("in %s", (name) => {
         await page.getByLabel("Position in the full timeline").fill("0.01");
         await sees(".whole", "Full timeline");
         await select("Playback speed", "10×");
-        await choose("rack-1");
+        await choose(harmfulDomainOf(site));
         await sees(".forecast", / down for \d/);
         const forecasts = await page.locator(".forecast li").allTextContents();
         await page.evaluate(LISTEN);
@@ -59,7 +61,9 @@ describe.each(BROWSERS)("in %s", (name) => {
         await sees(".whole", "Full timeline");
         await press("Export as script");
         const script = page.getByLabel("Scenario with the script");
-        await expect.poll(() => script.inputValue(), { timeout: 60_000 }).toContain("fail: rack-1, for: 4h");
+        await expect
+          .poll(() => script.inputValue(), { timeout: 60_000 })
+          .toContain(`fail: ${harmfulDomainOf(site)}, for: 4h`);
         await press("Copy");
         await sees("dialog [role=status]", /Copied|Selected/);
         writeFileSync(inFolder("played.yaml"), await script.inputValue());
@@ -288,7 +292,7 @@ describe.each(BROWSERS)("in %s", (name) => {
         const [content, window] = await page.evaluate<[number, number]>(WIDTHS);
         expect(content).toBeLessThanOrEqual(window);
       };
-      await choose("rack-1");
+      await choose(harmfulDomainOf(site));
       await sees(".forecast", "down");
       await expectClean();
       await press("Inject and stay paused");

@@ -40,6 +40,9 @@ class PlaygroundSession {
     const { text, problems } = this.#rejected.value;
     return text === this.draft.value ? problems : NO_PROBLEMS;
   });
+  /** Whether an edit or a choice has not reached the simulations yet. */
+  readonly isBusy = computed(() => this.pending.value !== undefined || this.#openFieldEdits.value > 0);
+  readonly #openFieldEdits = signal(0);
   readonly #rejected = signal({ text: "", problems: NO_PROBLEMS });
   readonly #undoSteps = signal<readonly UndoStep[]>([]);
   /** The latest edit of a field. Each starts from the text that the previous one has left. */
@@ -87,8 +90,14 @@ class PlaygroundSession {
     this.problem.value = (await this.#rebuild(updates))?.message ?? "";
   }
 
-  /** Simulates the text in the YAML editor. Returns whether it is valid. */
+  /** Simulates the text in the YAML editor, with all edits of fields. Returns whether it is valid. */
   async applyDraft(): Promise<boolean> {
+    await this.#fieldEdit;
+    const isShown = this.draft.value === this.choices.value.text && this.pending.value === undefined;
+    return isShown || (await this.#simulateDraft());
+  }
+
+  async #simulateDraft(): Promise<boolean> {
     const text = this.draft.value;
     const error = await this.#rebuild({ text });
     const problems = error instanceof InvalidDesignError ? error.problems : NO_PROBLEMS;
@@ -105,10 +114,11 @@ class PlaygroundSession {
       if (this.draft.value !== text) return edit();
       if ("problems" in outcome) return outcome.problems;
       this.draft.value = outcome.text;
-      void this.applyDraft();
+      void this.#simulateDraft();
       return NO_PROBLEMS;
     };
-    const done = this.#fieldEdit.then(edit, edit);
+    this.#openFieldEdits.value++;
+    const done = this.#fieldEdit.then(edit, edit).finally(() => this.#openFieldEdits.value--);
     this.#fieldEdit = done;
     return done;
   }

@@ -29,9 +29,7 @@ export function ScenarioEditor() {
     isDiscarding.value = value;
   };
   const exported = async (): Promise<ExportedYaml | undefined> =>
-    session.draft.value === choices.text || (await apply())
-      ? session.sites.value[0].longRun.exported()
-      : undefined;
+    (await apply()) ? session.sites.value[0].longRun.exported() : undefined;
   return (
     <section class={showsYaml.value ? "changes wide" : "changes"} aria-label="Edit scenario">
       <p class="buttons">

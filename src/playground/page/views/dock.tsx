@@ -23,7 +23,7 @@ const SPEEDS = [0.5, 1, 3, 10, 30];
 
 const now = computed(() => formatSimTimeToTenthSecond(clock.time.value));
 const pace = computed(() => {
-  if (clock.isWaiting.value || session.pending.value !== undefined) return "simulating …";
+  if (clock.isWaiting.value || session.isBusy.value) return "simulating …";
   if (clock.pausedFor.value !== "") return `paused, because ${clock.pausedFor.value} went down`;
   return clock.rate.value > 0
     ? `(${formatExpectedCount(Number(clock.rate.value.toPrecision(2)))}× real time)`

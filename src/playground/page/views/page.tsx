@@ -41,7 +41,7 @@ export function PlaygroundPage() {
           <HeaderWarning key={warning} text={warning} />
         ))}
       </header>
-      <main class={sites.length > 1 ? "two" : undefined} aria-busy={session.pending.value !== undefined}>
+      <main class={sites.length > 1 ? "two" : undefined} aria-busy={session.isBusy.value}>
         {isChanging.value && <ScenarioEditor />}
         {sites.map((site) => (
           <Pane key={site} site={site} />
