@@ -43,6 +43,13 @@ test.each(PAGES)("the links in $path resolve", (page) => {
   expect(brokenLinks(page)).toEqual([]);
 });
 
+test("the installed package has the target of every link", () => {
+  const { files } = JSON.parse(readFileSync("package.json", "utf8"));
+  const packed = [...files, "README.md", "LICENSE", "package.json"];
+  const isPacked = (file) => packed.some((entry) => file === entry || file.startsWith(`${entry}/`));
+  expect(PAGES.flatMap(relativeLinks).filter(({ file }) => !isPacked(file))).toEqual([]);
+});
+
 test("every page can be reached from the README", () => {
   expect(PAGES.map(({ path }) => path)).toContain("docs/reference/scenario.md");
   expect(unreachablePages(PAGES)).toEqual([]);
