@@ -1,3 +1,4 @@
+/// <reference lib="esnext.disposable" preserve="true" />
 /** The public API: `import { loadScenario, run, compare, advise, size } from "quorate"`. */
 export type { Advice, AdvisedChange } from "./analysis/advise/advice.ts";
 export type { ComparisonRecommendation } from "./analysis/compare/choice.ts";

@@ -59,7 +59,8 @@ export class ArrowFileReader implements TableBatchReader {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#handle.close();
+    // The file was only read, and an error here would hide an earlier one.
+    await this.#handle.close().catch(() => {});
   }
 }
 

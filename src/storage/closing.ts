@@ -24,8 +24,16 @@ export function closeAndThrow(resource: Closable, error: unknown): never {
   throw error;
 }
 
-/** Opens a file for a `using` declaration, which closes it. */
+/**
+ * Opens a file to read, for a `using` declaration. An error in closing it loses no data, and is ignored,
+ * because it would hide an earlier error.
+ */
 export function openFile(path: string, flags: OpenMode): { readonly descriptor: number } & Disposable {
   const descriptor = openSync(path, flags);
-  return { descriptor, [Symbol.dispose]: () => closeSync(descriptor) };
+  const close = (): void => {
+    try {
+      closeSync(descriptor);
+    } catch {}
+  };
+  return { descriptor, [Symbol.dispose]: close };
 }

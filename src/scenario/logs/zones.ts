@@ -2,7 +2,6 @@
  * Resolves time zone names with the `Intl` database. A wall time is a local clock reading, expressed in
  * seconds since that clock showed the start of 1970.
  */
-import { entryIn } from "../../kernel/entry-in.ts";
 import type { IsoTime } from "../../text/iso-time.ts";
 import { DAY, HOUR } from "../../text/units.ts";
 
@@ -94,7 +93,9 @@ function ianaZone(name: string): TimeZone | undefined {
   // Accept only Area/City names, because `Intl` misreads abbreviations: it takes BST for Bangladesh.
   if (!/^[a-z]+\/[\w/+-]+$/i.test(name)) return undefined;
   try {
-    return entryIn(IANA_ZONES, name.toLowerCase(), () => zoneOf(name));
+    const zone = IANA_ZONES.get(name.toLowerCase()) ?? zoneOf(name);
+    IANA_ZONES.set(name.toLowerCase(), zone);
+    return zone;
   } catch {
     return undefined;
   }

@@ -2,7 +2,6 @@
  * Formats numbers as `toLocaleString("en-US")` does, but faster. `toLocaleString` loads the locale data on
  * its first call, and builds a new formatter on every call that has options.
  */
-import { entryIn } from "../../kernel/entry-in.ts";
 
 const FORMATS = new Map<string, Intl.NumberFormat>();
 
@@ -11,6 +10,7 @@ export function formatWithThousandsSeparators(value: number, options?: Intl.Numb
   if (options === undefined && Number.isSafeInteger(value) && !Object.is(value, -0))
     return String(value).replace(/\B(?=(\d{3})+$)/g, ",");
   const key = JSON.stringify(options ?? {});
-  const format = entryIn(FORMATS, key, () => new Intl.NumberFormat("en-US", options));
+  const format = FORMATS.get(key) ?? new Intl.NumberFormat("en-US", options);
+  FORMATS.set(key, format);
   return format.format(value);
 }
