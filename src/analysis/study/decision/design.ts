@@ -1,5 +1,7 @@
 /** Defines what a decision knows of each design. */
+
 import type { SloVerdict } from "../../../metrics/definitions/service/objective.ts";
+import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { GuessedDowntime } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/estimate.ts";
 
@@ -36,9 +38,7 @@ export interface RankedService {
 
 /** Combines the verdicts of all SLOs of a design. Returns undefined if it has none. */
 export function designVerdictOf({ services }: Pick<RankedDesign, "services">): SloVerdict | undefined {
-  return (["missed", "undecided", "met"] as const).find((wanted) =>
-    services.some(({ verdict }) => verdict === wanted),
-  );
+  return overallVerdict(services);
 }
 
 export function costsDiffer(designs: readonly Pick<RankedDesign, "cost">[]): boolean {

@@ -170,7 +170,7 @@ export function slosWithVerdicts(
  * Returns the worst verdict of `slos`: missed if any is missed, and met only if all are met. Returns
  * undefined for an empty list.
  */
-export function overallVerdict(slos: readonly { readonly verdict: SloVerdict }[]): SloVerdict | undefined {
+export function overallVerdict(slos: readonly { readonly verdict?: SloVerdict }[]): SloVerdict | undefined {
   return (["missed", "undecided", "met"] as const).find((candidate) =>
     slos.some(({ verdict }) => verdict === candidate),
   );
