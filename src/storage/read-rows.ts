@@ -4,11 +4,18 @@ import { damagedFileError } from "./results-error.ts";
 
 /**
  * Reads a small table as row objects, the inverse of `writeRows`. Use `readTable` for large tables. Rejects
- * with a ResultsError if the file is missing or damaged, or has an invalid dictionary code.
+ * with a ResultsError if the file is missing or damaged, or has an invalid dictionary code. `only` selects
+ * rows by a column of names.
  */
-export async function readRows<T extends TableDefinition>(path: string, table: T): Promise<RowOf<T>[]> {
+export async function readRows<T extends TableDefinition>(
+  path: string,
+  table: T,
+  only?: readonly [column: string, isWanted: (name: string) => boolean],
+): Promise<RowOf<T>[]> {
   const { rows, columns, names } = await readTable<TableDefinition>(path, table);
-  return Array.from({ length: rows }, (_, row) => {
+  const isKept = (row: number): boolean =>
+    only === undefined || only[1](names[only[0]][(columns[only[0]] as ColumnArray)[row]] ?? "");
+  return [...Array(rows).keys().filter(isKept)].map((row) => {
     const cells = table.columns.map(({ name, type, nullable, missing = Number.NaN }) => {
       const value = (columns[name] as ColumnArray)[row];
       if (type === "name" && names[name]?.[value] === undefined && !(nullable && value === -1))

@@ -1,4 +1,5 @@
 /** A sweep and a contingency analysis show a set of services as one row. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -30,6 +31,20 @@ test("a sweep gives the mean of a set, and not its unluckiest member", async () 
   expect(text.split("Next: ")[0]).not.toMatch(/store-([2-9]|\d\d)/);
   // Each store needs only the host of its own site.
   expect(text).not.toContain("requires all");
+});
+
+test("a sweep of over 200 designs gives that mean too, also in its report", async () => {
+  const repairs = Array.from({ length: 201 }, (_, i) => `${300 + i}m`).join();
+  const options = [
+    "--set",
+    `domains.shop.failures.outage.repair=${repairs}`,
+    "--method",
+    "plain",
+    "-n",
+    "10",
+  ];
+  expect(await printed("sweep", 6, ...options)).toContain("store-1 (mean of 6)");
+  expect(readFileSync(inFolder("sweep-6", "report.html"), "utf8")).toContain("(mean of 6)");
 });
 
 test("the output of contingency does not grow with the number of sites", async () => {

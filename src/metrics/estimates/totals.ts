@@ -57,9 +57,13 @@ function sharesByCause(
   return causes;
 }
 
+export function isMetricOfTotal(metric: string): boolean {
+  return metric.startsWith("total_");
+}
+
 /** Returns the totals of one design. Releases before 0.12.0 stored none. */
 export function totalsInRows(rows: readonly MetricRow[]): TotalResult[] {
-  const own = rows.filter(({ metric }) => metric.startsWith("total_"));
+  const own = rows.filter(({ metric }) => isMetricOfTotal(metric));
   const lookup = new MetricLookup(own);
   return own
     .filter(({ metric }) => metric === "total_services")

@@ -17,6 +17,7 @@ import type { SloVerdict } from "../../metrics/definitions/service/objective.ts"
 import type { SloMeasure } from "../../metrics/definitions/service/thresholds.ts";
 import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
 import { MetricLookup, type MetricRow } from "../../metrics/estimates/metric-rows.ts";
+import { isMetricOfTotal } from "../../metrics/estimates/totals.ts";
 import { readEarlierResult, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { readStoredScenario, type StoredScenario } from "../../runner/stored/stored-run.ts";
 import { isAgreed } from "../../statistics/qualifiers.ts";
@@ -48,6 +49,8 @@ export interface SweepReportData {
    * The rows of metrics.arrow. They are not read for a sweep with more than `DETAILED_DESIGNS_MAX` designs.
    */
   readonly metrics?: readonly MetricRow[];
+  /** The rows of the totals, if the sweep has a set of services but no `metrics`. */
+  readonly totals?: readonly MetricRow[];
   /** The titles that stand for the names of scenarios. Only the report has room for them. */
   readonly titles?: ReadonlyMap<string | undefined, string>;
 }
@@ -127,7 +130,14 @@ export function sweepReportDataOf(outcome: SweepOutcome): SweepReportData {
     sensitivities: sensitivitiesPerPeriod(run, outcome.sensitivities),
     currency: run.cost?.currency ?? "",
     metrics,
+    ...(needsTotals(run, designs) && {
+      totals: [...sweepMetricRows(outcome.designs).filter(({ metric }) => isMetricOfTotal(metric))],
+    }),
   };
+}
+
+function needsTotals({ service_sets: sets = [] }: SweepManifest, designs: readonly DesignResult[]): boolean {
+  return sets.length > 0 && designs.length > DETAILED_DESIGNS_MAX;
 }
 
 /** Marks the services of a drill whose replications all agree. Only metrics.arrow has that fact. */
@@ -191,10 +201,11 @@ export async function readSweep(folder: string): Promise<StoredSweep> {
   const isEmpty = designs.length === 0 && run.overloaded?.length !== run.design.points;
   if (isEmpty || !designs.every(isComplete))
     throw damagedFileError(path, `its rows do not match the services in ${RUN_MANIFEST_FILE}`);
-  const metrics =
-    METRICS_TABLE.file in run.tables && designs.length <= DETAILED_DESIGNS_MAX
-      ? await readRows(verifiedResultFilePath(folder, METRICS_TABLE.file), METRICS_TABLE)
+  const readMetrics = async (only?: Parameters<typeof readRows>[2]): Promise<MetricRow[]> =>
+    METRICS_TABLE.file in run.tables
+      ? readRows(verifiedResultFilePath(folder, METRICS_TABLE.file), METRICS_TABLE, only)
       : [];
+  const metrics = designs.length <= DETAILED_DESIGNS_MAX ? await readMetrics() : [];
   return {
     folder,
     run: {
@@ -209,6 +220,7 @@ export async function readSweep(folder: string): Promise<StoredSweep> {
     ),
     currency,
     metrics,
+    ...(needsTotals(run, designs) && { totals: await readMetrics(["metric", isMetricOfTotal]) }),
     scenario: readStoredScenario(folder, run.scenario.sha256),
     request,
   };

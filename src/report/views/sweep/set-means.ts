@@ -13,7 +13,7 @@ import type { DesignResult, DesignServiceResult, SweepReportData } from "../../r
 export function withSetMeans<Data extends SweepReportData>(data: Data): Data {
   const { run, designs, metrics = [] } = data;
   if (run.drill) return data;
-  const rowsOf = Map.groupBy(metrics, ({ variant }) => variant);
+  const rowsOf = Map.groupBy(data.totals ?? metrics, ({ variant }) => variant);
   const totals = designs.map((design) => totalsInRows(rowsOf.get(designVariantName(design)) ?? []));
   const totalOf = (design: number, set: readonly string[]): TotalResult | undefined =>
     totals[design]
