@@ -10,9 +10,10 @@ export async function rewriteTable(
   path: string,
   change: (table: TableBatchReader) => TableBatchReader,
 ): Promise<void> {
-  await using original = await ArrowFileReader.open(path);
   let writer: ArrowFileWriter | undefined;
   try {
+    // The original is closed before the new file replaces it.
+    await using original = await ArrowFileReader.open(path);
     const changed = change(original);
     writer = new ArrowFileWriter(path, changed.schema);
     for await (const batch of changed.batches()) writer.write(batch);

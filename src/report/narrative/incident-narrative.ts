@@ -39,7 +39,7 @@ export interface IncidentSegment {
 
 export const DRAIN_CAUSE = "maintenance";
 
-/** After this long without a step of the recovery, only a repair or the end of an outage is another. */
+/** A recovery is over after this long without progress, unless a repair or the end of an outage follows. */
 export const SETTLED_AFTER = 2 * DAY;
 
 /** The events that changes of demand cause on an overloaded host. */
@@ -96,7 +96,10 @@ export class IncidentNarrator {
     const owner = this.#degradedIn.get(part);
     if (owner !== undefined && event === "service no longer degraded") owner.settled = time;
     this.#end(`degraded ${part}`, time);
-    if (!event.startsWith("service short of")) return void this.#degradedIn.delete(part);
+    if (!event.startsWith("service short of")) {
+      this.#degradedIn.delete(part);
+      return;
+    }
     this.#start(`degraded ${part}`, span, this.degradations, segment.degradations);
     if (time === segment.settled) this.#degradedIn.set(part, segment);
   }
